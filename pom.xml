@@ -72,7 +72,6 @@
     <cucumber.version>7.31.0</cucumber.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
     <h2.version>2.4.240</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -87,6 +86,7 @@
     <netty.version>4.2.21.Final</netty.version>
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.13.8</nullaway.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <protobuf.version>3.25.8</protobuf.version>
@@ -612,11 +612,9 @@
               <includes>
                 <include>src/*/java/**/*.java</include>
               </includes>
-              <googleJavaFormat>
-                <version>${google-java-format.version}</version>
-                <style>AOSP</style>
-                <reflowLongStrings>true</reflowLongStrings>
-              </googleJavaFormat>
+              <palantirJavaFormat>
+                <version>${palantir-java-format.version}</version>
+              </palantirJavaFormat>
             </java>
           </configuration>
         </plugin>

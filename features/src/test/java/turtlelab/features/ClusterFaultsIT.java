@@ -43,8 +43,7 @@ class ClusterFaultsIT {
     void aPowerLossLosesNoAcknowledgedWrite() throws Exception {
         lab.succeed("up");
 
-        assertThat(lab.succeed("check --faults power-cut --recovery 6s"))
-                .contains("power-loss all", "Verdict: kept");
+        assertThat(lab.succeed("check --faults power-cut --recovery 6s")).contains("power-loss all", "Verdict: kept");
     }
 
     @Test
@@ -73,12 +72,9 @@ class ClusterFaultsIT {
     }
 
     @Test
-    void leadershipMovesAndARemovedLeaderRejoinsWithoutAViolation(@TempDir Path folder)
-            throws Exception {
-        var script =
-                Files.writeString(
-                        folder.resolve("roles.yaml"),
-                        "at 2s: move-leader\nat 4s: remove-member leader, for 2s\n");
+    void leadershipMovesAndARemovedLeaderRejoinsWithoutAViolation(@TempDir Path folder) throws Exception {
+        var script = Files.writeString(
+                folder.resolve("roles.yaml"), "at 2s: move-leader\nat 4s: remove-member leader, for 2s\n");
         lab.succeed("up");
         var before = lab.succeed("ctl member list");
 
@@ -135,12 +131,11 @@ class ClusterFaultsIT {
     }
 
     private static String randomFault(SplittableRandom random) {
-        var kinds =
-                Stream.of(FaultKind.values())
-                        .filter(it -> it.usage().contains("NODES"))
-                        // A degraded cluster may refuse to remove a member.
-                        .filter(it -> it != FaultKind.REMOVE_MEMBER)
-                        .toList();
+        var kinds = Stream.of(FaultKind.values())
+                .filter(it -> it.usage().contains("NODES"))
+                // A degraded cluster may refuse to remove a member.
+                .filter(it -> it != FaultKind.REMOVE_MEMBER)
+                .toList();
         var kind = kinds.get(random.nextInt(kinds.size()));
         var length = kind != FaultKind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;
@@ -162,23 +157,17 @@ class ClusterFaultsIT {
         lab.succeed("add turtle4");
         lab.succeed("replace turtle2");
 
-        assertThat(lab.succeed("ctl member list").lines())
-                .hasSize(4)
-                .allMatch(it -> it.endsWith("false"));
+        assertThat(lab.succeed("ctl member list").lines()).hasSize(4).allMatch(it -> it.endsWith("false"));
     }
 
     @Test
-    void clientsReachAHostWithAnUnderscoreAndTheCheckerLogsIn(@TempDir Path folder)
-            throws Exception {
+    void clientsReachAHostWithAnUnderscoreAndTheCheckerLogsIn(@TempDir Path folder) throws Exception {
         lab.succeed("up --nodes 1");
         var hosts = Files.writeString(folder.resolve("hosts"), "127.0.90.2 pond_1\n");
         lab.export("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
         lab.export("ETCDCTL_API", "2");
         lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync set colour red");
-        assertThat(
-                        lab.succeed(
-                                "ctl --endpoints http://pond_1:2379 --no-sync watch colour"
-                                        + " --after-index 1"))
+        assertThat(lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync watch colour" + " --after-index 1"))
                 .contains("red");
         lab.export("ETCDCTL_API", "3");
         lab.succeed("ctl user add root:secret");

@@ -17,18 +17,12 @@ class CommandBenchIT {
         try (var lab = new CommandLineLab(folder, "127.50.1")) {
             lab.script("labctl up --nodes 1");
 
-            var table =
-                    lab.script(
-                            "ETCDCTL_ENDPOINTS=127.50.1.2:2379 labctl bench --commands --rounds 1");
+            var table = lab.script("ETCDCTL_ENDPOINTS=127.50.1.2:2379 labctl bench --commands --rounds 1");
 
-            for (var row :
-                    new String[] {
-                        "ctl put", "ctl put: JVM start", "status", "fault add", "lesson check"
-                    }) {
+            for (var row : new String[] {"ctl put", "ctl put: JVM start", "status", "fault add", "lesson check"}) {
                 assertThat(table).containsPattern("(?m)^" + row + " +labctl +[1-9]\\d* +ms");
             }
-            assertThat(lab.script("labctl ctl get key --write-out json"))
-                    .contains("\"revision\":1,");
+            assertThat(lab.script("labctl ctl get key --write-out json")).contains("\"revision\":1,");
             assertThat(folder.resolve(".lab-lessons")).doesNotExist();
         }
     }

@@ -35,7 +35,8 @@ class CompatibilityIT {
     /** Keys whose values may be reworded. */
     private static final Set<String> PROSE = Set.of("reason", "grounds", "goal", "lines");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"13f3e079", "77229422"})
@@ -64,9 +65,7 @@ class CompatibilityIT {
     @ValueSource(strings = {"13f3e079", "77229422"})
     void everyGherkinStepIsStillDefined(String commit) throws IOException {
         var steps = new ArrayList<String>();
-        for (var type :
-                ReflectionSupport.findAllClassesInPackage(
-                        "turtlelab.features", _ -> true, _ -> true)) {
+        for (var type : ReflectionSupport.findAllClassesInPackage("turtlelab.features", _ -> true, _ -> true)) {
             for (var method : type.getDeclaredMethods()) {
                 Stream.of(method.getAnnotationsByType(Given.class))
                         .map(Given::value)
@@ -83,16 +82,10 @@ class CompatibilityIT {
             }
         }
         assertThat(steps)
-                .containsAll(
-                        Files.readAllLines(GOLDEN.resolveSibling(commit).resolve("steps.txt"))
-                                .stream()
-                                // A duration matches all that these matched.
-                                .map(
-                                        it ->
-                                                it.replaceFirst(
-                                                        "^(for )?\\{int} second(s|\\(s\\)) ",
-                                                        "$1{duration} "))
-                                .toList());
+                .containsAll(Files.readAllLines(GOLDEN.resolveSibling(commit).resolve("steps.txt")).stream()
+                        // A duration matches all that these matched.
+                        .map(it -> it.replaceFirst("^(for )?\\{int} second(s|\\(s\\)) ", "$1{duration} "))
+                        .toList());
     }
 
     private void replay(Path transcript, Predicate<String> exact) throws Exception {
@@ -121,13 +114,10 @@ class CompatibilityIT {
             return json.valueStream().flatMap(it -> leaves(path, it, exact));
         }
         if (json.isObject()) {
-            return json.propertyStream()
-                    .flatMap(it -> leaves(path + "/" + it.getKey(), it.getValue(), exact));
+            return json.propertyStream().flatMap(it -> leaves(path + "/" + it.getKey(), it.getValue(), exact));
         }
         var key = path.substring(path.lastIndexOf('/') + 1);
         boolean expires = json.asText().equals("good"); // a certificate's state
-        return expires
-                ? Stream.empty()
-                : Stream.of(path + " = " + (exact.test(key) ? json : json.getNodeType()));
+        return expires ? Stream.empty() : Stream.of(path + " = " + (exact.test(key) ? json : json.getNodeType()));
     }
 }

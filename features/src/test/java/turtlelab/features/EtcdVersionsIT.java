@@ -20,7 +20,8 @@ class EtcdVersionsIT {
     private final Path programs = RealComponents.etcd35();
     private final String newer = " --binary " + programs.resolve("etcd");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aRollingUpgradeFrom34KeepsAllGuarantees() throws Exception {
@@ -53,24 +54,17 @@ class EtcdVersionsIT {
     @Test
     void everythingWorksWithTlsAndWithoutV2() throws Exception {
         try (var lab = new CommandLineLab(folder, "127.46.2")) {
-            lab.succeed(
-                    "up --engine etcd --tls --set enable-v2=false --set tls-min-version=TLS1.3"
-                            + newer);
-            assertThat(lab.succeed("check --faults leader-dies --recovery 8s"))
-                    .contains("Verdict: kept");
+            lab.succeed("up --engine etcd --tls --set enable-v2=false --set tls-min-version=TLS1.3" + newer);
+            assertThat(lab.succeed("check --faults leader-dies --recovery 8s")).contains("Verdict: kept");
             lab.succeed("add turtle4");
             lab.succeed("replace turtle2");
 
-            assertThat(lab.succeed("status"))
-                    .containsPattern("3.5.\\d+ on turtle1, turtle2, turtle3, turtle4");
+            assertThat(lab.succeed("status")).containsPattern("3.5.\\d+ on turtle1, turtle2, turtle3, turtle4");
             assertThat(lab.succeed("view --json --for 3s")).contains("turtle4", "leader");
-            assertThat(lab.succeed("ctl downgrade validate 3.4"))
-                    .contains("success, cluster version 3.5");
-            assertThat(
-                            lab.succeed(
-                                    "join --dry-run --join-strategy add --name n5 --seeds"
-                                        + " https://127.46.2.2:2379 --initial-advertise-peer-urls"
-                                        + " https://127.46.2.9:2380"))
+            assertThat(lab.succeed("ctl downgrade validate 3.4")).contains("success, cluster version 3.5");
+            assertThat(lab.succeed("join --dry-run --join-strategy add --name n5 --seeds"
+                            + " https://127.46.2.2:2379 --initial-advertise-peer-urls"
+                            + " https://127.46.2.9:2380"))
                     .contains("existing", "turtle4=https://");
             lab.succeed("certs revoke root");
             assertThat(lab.run("ctl get a").exitCode()).isNotZero();
@@ -83,18 +77,14 @@ class EtcdVersionsIT {
             lab.succeed("up 1 --engine etcd" + newer);
             lab.script("labctl ctl put a 1; labctl ctl put a 2; labctl ctl snapshot save etcd.db");
             var hash = lab.succeed("ctl endpoint hashkv").strip().replaceFirst(".* ", "");
-            assertThat(lab.script("etcdutl hashkv etcd.db 2>warning"))
-                    .isEqualTo(hash + ", 3, -1\n");
+            assertThat(lab.script("etcdutl hashkv etcd.db 2>warning")).isEqualTo(hash + ", 3, -1\n");
             assertThat(folder.resolve("warning")).content().contains("3.5 does not accept");
             assertThat(lab.script("etcdutl snapshot status etcd.db"))
                     .isEqualTo(lab.script(programs + "/etcdutl snapshot status etcd.db"));
 
-            lab.script(
-                    "labctl down; labctl up 1 --from etcd.db; labctl ctl snapshot save turtled.db");
+            lab.script("labctl down; labctl up 1 --from etcd.db; labctl ctl snapshot save turtled.db");
             assertThat(lab.succeed("ctl endpoint hashkv")).contains(hash);
-            lab.script(
-                    "labctl down; labctl up 1 --engine etcd --from turtled.db --bump-revision 100"
-                            + newer);
+            lab.script("labctl down; labctl up 1 --engine etcd --from turtled.db --bump-revision 100" + newer);
             assertThat(lab.succeed("ctl get a -w json")).contains("\"revision\":103");
         }
     }

@@ -39,8 +39,7 @@ class InterruptedLabctlIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    private static final String LAB =
-            """
+    private static final String LAB = """
             engine: etcd
             nodes:
               - { name: turtle1, local: 127.2.37.2, vm: 10.0.0.2 }
@@ -51,8 +50,7 @@ class InterruptedLabctlIT {
     /**
      * Restores SIGINT in case the test runner ignores it: Java leaves an ignored signal ignored.
      */
-    private static final List<String> ENABLE_SIGINT =
-            List.of("/usr/bin/env", "--default-signal=INT");
+    private static final List<String> ENABLE_SIGINT = List.of("/usr/bin/env", "--default-signal=INT");
 
     private static final String REPORTS_VERSION =
             "#!/bin/sh\n[ \"$1\" != --version ] || exec echo 'etcd Version: 3.4.23'\n";
@@ -62,7 +60,9 @@ class InterruptedLabctlIT {
 
     private static final String EXITS_ON_SIGTERM = "exec sleep 300\n";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Path state;
     private Path output;
 
@@ -97,7 +97,8 @@ class InterruptedLabctlIT {
     }
 
     private static void await(BooleanSupplier what) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, what)).isTrue();
+        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, what))
+                .isTrue();
     }
 
     private boolean hasPrinted(String words) {
@@ -124,7 +125,10 @@ class InterruptedLabctlIT {
     }
 
     private static boolean isSleeping(ProcessHandle process) {
-        return process.info().arguments().filter(it -> List.of(it).contains("300")).isPresent();
+        return process.info()
+                .arguments()
+                .filter(it -> List.of(it).contains("300"))
+                .isPresent();
     }
 
     private boolean isOurs(ProcessHandle process) {
@@ -150,11 +154,7 @@ class InterruptedLabctlIT {
 
     private List<Path> labsOfTheBench() throws IOException {
         try (var files = Files.list(folder)) {
-            return files.filter(
-                            it ->
-                                    it.getFileName()
-                                            .toString()
-                                            .startsWith(TemporaryLab.FOLDER_PREFIX))
+            return files.filter(it -> it.getFileName().toString().startsWith(TemporaryLab.FOLDER_PREFIX))
                     .map(it -> it.resolve(".lab"))
                     .toList();
         }
@@ -202,16 +202,14 @@ class InterruptedLabctlIT {
 
         var start = labctl("start");
         await(() -> hasPrinted("running already"));
-        assertThat(interruptedOutput(start))
-                .startsWith("labctl: interrupted. Started nodes keep running");
+        assertThat(interruptedOutput(start)).startsWith("labctl: interrupted. Started nodes keep running");
 
         var down = labctl("down", "--timeout", "300");
         for (int number = 1; number <= 3; number++) {
             var stopping = "turtle" + number + ": stopping";
             await(() -> hasPrinted(stopping));
         }
-        assertThat(interruptedOutput(down))
-                .startsWith("labctl: interrupted. What is left stays recorded");
+        assertThat(interruptedOutput(down)).startsWith("labctl: interrupted. What is left stays recorded");
         assertThat(daemons()).hasSize(3);
 
         down();
@@ -226,8 +224,7 @@ class InterruptedLabctlIT {
             var at = "127.2.37.1:" + server.address().getPort();
             var create = labctl("dns-cluster", "create", "--server", at);
             awaitThreeDaemons();
-            assertThat(interruptedOutput(create))
-                    .contains("labctl down` removes what was created so far");
+            assertThat(interruptedOutput(create)).contains("labctl down` removes what was created so far");
             assertThat(zone.records(Duration.ZERO)).hasSize(empty + 9);
             assertThat(awaitExit(labctl("down", "--timeout", "1"))).isZero();
         }

@@ -11,9 +11,8 @@ class JunitApiCompatibilityTest {
 
     @Test
     void everyMethodKeepsItsSignature() {
-        var methods =
-                Stream.of(TurtleCluster.class.getMethods())
-                        .map(it -> it.toGenericString().replaceAll("\\b(\\w+\\.)+(?=\\w)", ""));
+        var methods = Stream.of(TurtleCluster.class.getMethods())
+                .map(it -> it.toGenericString().replaceAll("\\b(\\w+\\.)+(?=\\w)", ""));
         assertThat(methods)
                 .contains(
                         "public static TurtleCluster of(int,String...)",

@@ -31,7 +31,8 @@ class KubernetesIT {
     private final Path programs = RealComponents.kubernetes();
     private CommandLineLab lab;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void create() throws IOException {
@@ -48,8 +49,7 @@ class KubernetesIT {
     private void start(String labFlags, String kubeFlags) throws Exception {
         lab.succeed("up" + labFlags);
         lab.succeed("kube up --timeout 140" + kubeFlags);
-        Json.read(lab.succeed("kube env --json"))
-                .forEachEntry((name, value) -> lab.export(name, value.asText()));
+        Json.read(lab.succeed("kube env --json")).forEachEntry((name, value) -> lab.export(name, value.asText()));
     }
 
     private String raw(String path) throws Exception {
@@ -79,23 +79,17 @@ class KubernetesIT {
         lab.script("kubectl delete configmap m3");
         var rest = MAPS + "?continue=" + page.at("/metadata/continue").asText();
         assertThat(Json.read(raw(rest)).findValuesAsText("name")).containsExactly("m3", "m4", "m5");
-        assertThat(
-                        raw(
-                                MAPS
-                                        + "?watch=1&timeoutSeconds=3&sendInitialEvents=true"
-                                        + "&allowWatchBookmarks=true"
-                                        + "&resourceVersionMatch=NotOlderThan"))
+        assertThat(raw(MAPS
+                        + "?watch=1&timeoutSeconds=3&sendInitialEvents=true"
+                        + "&allowWatchBookmarks=true"
+                        + "&resourceVersionMatch=NotOlderThan"))
                 .contains("\"m5\"", "k8s.io/initial-events-end");
         lab.script("kubectl create namespace other");
         assertThat(raw(MAPS)).contains("\"m5\"").doesNotContain("\"m3\"");
-        assertThat(
-                        MetricSample.parse(
-                                raw("/metrics"), "apiserver_watch_cache_consistent_read_total"))
-                .anyMatch(
-                        it ->
-                                it.label("resource").equals("configmaps")
-                                        && it.label("success").equals("true")
-                                        && it.label("fallback").equals("false"));
+        assertThat(MetricSample.parse(raw("/metrics"), "apiserver_watch_cache_consistent_read_total"))
+                .anyMatch(it -> it.label("resource").equals("configmaps")
+                        && it.label("success").equals("true")
+                        && it.label("fallback").equals("false"));
         await("kubectl get --raw '" + rest + "' 2>&1 | grep Expired");
     }
 
@@ -106,20 +100,15 @@ class KubernetesIT {
         new SplittableRandom(46).nextBytes(bytes);
         var secret = Map.of("metadata", Map.of("generateName", "s"), "data", Map.of("f", bytes));
         Files.writeString(folder.resolve("secret.json"), Json.write(secret));
-        lab.script(
-                "for i in $(seq 200); do kubectl create --raw /api/v1/namespaces/default/secrets -f"
-                        + " secret.json >/dev/null; done");
+        lab.script("for i in $(seq 200); do kubectl create --raw /api/v1/namespaces/default/secrets -f"
+                + " secret.json >/dev/null; done");
 
         lab.succeed("kube down");
         lab.succeed("kube up --timeout 140");
 
         assertThat(lab.script("kubectl get secrets --no-headers")).hasLineCount(200);
         for (var client : List.of("etcdctl --endpoints 127.46.1.2:2379", "labctl ctl")) {
-            var size =
-                    lab.script(
-                            client
-                                    + " --command-timeout 60s get --prefix /registry/secrets/ | wc"
-                                    + " -c");
+            var size = lab.script(client + " --command-timeout 60s get --prefix /registry/secrets/ | wc" + " -c");
             assertThat(Long.parseLong(size.strip())).isGreaterThan(200_000_000);
         }
         lab.succeed("status");
@@ -137,10 +126,8 @@ class KubernetesIT {
         await("labctl status | grep 'kube-apiserver: ready'");
 
         lab.script(
-                "labctl ctl --endpoints 127.46.1.2:2379 snapshot save backup.db; kubectl create"
-                        + " configmap lost");
-        lab.script(
-                """
+                "labctl ctl --endpoints 127.46.1.2:2379 snapshot save backup.db; kubectl create" + " configmap lost");
+        lab.script("""
                 labctl stop
                 for conf in .lab/turtle?/turtled.conf; do
                   . "$conf"
@@ -152,10 +139,7 @@ class KubernetesIT {
                 done
                 labctl start
                 """);
-        await(
-                "kubectl get --raw '"
-                        + MAPS
-                        + "?resourceVersion=0' | grep first | grep second | grep -v lost");
+        await("kubectl get --raw '" + MAPS + "?resourceVersion=0' | grep first | grep second | grep -v lost");
     }
 
     @ParameterizedTest
@@ -169,9 +153,7 @@ class KubernetesIT {
     }
 
     private void configureKubeadm(String version, String etcd) throws IOException {
-        Files.writeString(
-                folder.resolve("kubeadm.yaml"),
-                """
+        Files.writeString(folder.resolve("kubeadm.yaml"), """
                 apiVersion: kubeadm.k8s.io/v1beta4
                 kind: InitConfiguration
                 localAPIEndpoint: {advertiseAddress: 192.0.2.1}
@@ -182,17 +164,15 @@ class KubernetesIT {
                 kind: ClusterConfiguration
                 kubernetesVersion: v%s.0
                 etcd: %s
-                """
-                        .formatted(version, etcd));
+                """.formatted(version, etcd));
     }
 
     /** Its checks of the host would fail here, so all errors are made warnings. */
     @Test
     void kubeadmAcceptsTheLabAsExternalEtcd() throws Exception {
         configureKubeadm("1.34", "{external: {endpoints: ['http://127.46.1.2:2379']}}");
-        var preflight =
-                "KUBEADM_INIT_DRYRUN_DIR=$PWD kubeadm init phase preflight -v1 --dry-run --config"
-                        + " kubeadm.yaml --ignore-preflight-errors all";
+        var preflight = "KUBEADM_INIT_DRYRUN_DIR=$PWD kubeadm init phase preflight -v1 --dry-run --config"
+                + " kubeadm.yaml --ignore-preflight-errors all";
         lab.succeed("up");
         assertThat(lab.script(preflight))
                 .contains("validating the external etcd version")
@@ -207,36 +187,27 @@ class KubernetesIT {
     void turtledRunsWithTheFlagsAndProbesOfKubeadmsManifest(String version) throws Exception {
         configureKubeadm(version, "{local: {dataDir: %s/data}}".formatted(folder));
         lab.export("KUBEADM_INIT_DRYRUN_DIR", folder.toString());
-        var manifest =
-                lab.script(
-                                "echo \"certificatesDir: $PWD/pki\" >>kubeadm.yaml; for it in ca"
-                                    + " server peer; do kubeadm init phase certs etcd-$it --config"
-                                    + " kubeadm.yaml; done; kubeadm init phase etcd local --dry-run"
-                                    + " --config kubeadm.yaml")
-                        .replace("192.0.2.1", "127.46.1.2")
-                        .replace("127.0.0.1", "127.46.1.3");
-        var flags =
-                Pattern.compile("- (--\\S+)")
-                        .matcher(manifest)
-                        .results()
-                        .map(it -> it.group(1))
-                        .toList();
-        var probes =
-                Pattern.compile("path: (/\\w+z)\\b")
-                        .matcher(manifest)
-                        .results()
-                        .map(it -> it.group(1))
-                        .toList();
+        var manifest = lab.script("echo \"certificatesDir: $PWD/pki\" >>kubeadm.yaml; for it in ca"
+                        + " server peer; do kubeadm init phase certs etcd-$it --config"
+                        + " kubeadm.yaml; done; kubeadm init phase etcd local --dry-run"
+                        + " --config kubeadm.yaml")
+                .replace("192.0.2.1", "127.46.1.2")
+                .replace("127.0.0.1", "127.46.1.3");
+        var flags = Pattern.compile("- (--\\S+)")
+                .matcher(manifest)
+                .results()
+                .map(it -> it.group(1))
+                .toList();
+        var probes = Pattern.compile("path: (/\\w+z)\\b")
+                .matcher(manifest)
+                .results()
+                .map(it -> it.group(1))
+                .toList();
         assertThat(probes).hasSize(3);
         assertThat(flags).anyMatch(it -> it.contains("progress-notify"));
 
-        var node =
-                lab.startScript(
-                        "exec "
-                                + BuiltPrograms.program("node/bin/turtled")
-                                + " "
-                                + String.join(" ", flags),
-                        "log");
+        var node = lab.startScript(
+                "exec " + BuiltPrograms.program("node/bin/turtled") + " " + String.join(" ", flags), "log");
         try {
             for (var path : probes) {
                 await("cat log; curl -sf 127.46.1.3:2381" + path);

@@ -17,7 +17,8 @@ class LabReuseIT {
         try {
             holder.provide(3);
             var first = holder.lab();
-            long pid = first.live().process(first.turtle("turtle1")).orElseThrow().pid();
+            long pid =
+                    first.live().process(first.turtle("turtle1")).orElseThrow().pid();
             assertThat(ProcessHandle.of(pid).orElseThrow().info().commandLine())
                     .as("a scenario's lab is short-lived")
                     .hasValueSatisfying(it -> assertThat(it).contains("TieredStopAtLevel=1"));

@@ -24,7 +24,8 @@ class LabctlTestIT {
 
     private CommandLineLab lab;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void create() throws IOException {
@@ -44,10 +45,7 @@ class LabctlTestIT {
 
     @Test
     void aWrongValueFailsWithBothValuesAndAReportThatKeepsThemText() throws Exception {
-        var result =
-                lab.run(
-                        command(
-                                """
+        var result = lab.run(command("""
                                 Scenario Outline: X
                                   Given a healthy lab of 1 turtle
                                   When the fault "clock-offset turtle1 +1m" is injected
@@ -56,8 +54,7 @@ class LabctlTestIT {
                                   Examples:
                                     | colour | literal |
                                     | grün   | &ouml;  |
-                                """
-                                        .replace("X", MARKUP)));
+                                """.replace("X", MARKUP)));
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(7);
         assertThat(result.output()).contains("\"silver\"", "was \"gold ", "0 passed, 1 failed");
@@ -78,11 +75,8 @@ class LabctlTestIT {
     @Test
     void theRunningLabKeepsItsDataAndItsOwnFaults() throws Exception {
         lab.script(
-                "labctl up; labctl ctl --command-timeout 60s put colour red; labctl fault add delay"
-                        + " turtle1 1ms");
-        var command =
-                command(
-                        """
+                "labctl up; labctl ctl --command-timeout 60s put colour red; labctl fault add delay" + " turtle1 1ms");
+        var command = command("""
                         Scenario: Overwrites a key
                           Given a healthy lab
                           When Ada puts "colour" = "blue"
@@ -98,18 +92,14 @@ class LabctlTestIT {
 
         assertThat(lab.succeed(command + " --running --no-html"))
                 .contains("1 passed, 0 failed, 2 skipped", "Skipped: Needs another size");
-        assertThat(lab.succeed("status"))
-                .contains("delay turtle1")
-                .doesNotContain("isolate", "kill");
+        assertThat(lab.succeed("status")).contains("delay turtle1").doesNotContain("isolate", "kill");
         assertThat(lab.script("labctl ctl --command-timeout 60s get '' --prefix"))
                 .isEqualTo("colour\nred\n");
     }
 
     @Test
     void onlyAStrictRunFailsForAnExitOrASkip() throws Exception {
-        var command =
-                command(
-                                """
+        var command = command("""
                                 @needs-review
                                 Scenario: Exits
                                   Given a healthy cluster of 1 node
@@ -117,8 +107,7 @@ class LabctlTestIT {
                                 @needs-firewall
                                 Scenario: Skipped
                                   Given a healthy cluster of 1 node
-                                """)
-                        + " --no-html";
+                                """) + " --no-html";
 
         assertThat(lab.succeed(command))
                 .contains("Warning: Exits", "app exited with 3", "1 passed, 0 failed, 1 skipped");
@@ -131,10 +120,8 @@ class LabctlTestIT {
     @ValueSource(strings = {"", "--tls", "--engine etcd", "--engine etcd --tls"})
     @NeedsProgram("python3")
     void theSchedulerStepsDownOnlyWithItsFix(String options) throws Exception {
-        var run =
-                ("cd %s/%%s; labctl test --strict --no-html --report"
-                                + " $OLDPWD/report %s ../election.feature")
-                        .formatted(Path.of("examples/election").toAbsolutePath(), options);
+        var run = ("cd %s/%%s; labctl test --strict --no-html --report" + " $OLDPWD/report %s ../election.feature")
+                .formatted(Path.of("examples/election").toAbsolutePath(), options);
 
         assertThat(lab.script(run.formatted("fixed"))).contains("1 passed");
         assertThat(lab.script(run.formatted("faulty") + " || true"))
@@ -152,10 +139,7 @@ class LabctlTestIT {
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "KILL"})
     void aSignalLeavesNoLabAndNoCommandBehind(String signal) throws Exception {
-        var run =
-                lab.start(
-                        command(
-                                """
+        var run = lab.start(command("""
                                 Scenario: Waits
                                   Given a healthy lab of 1 turtle
                                   When I run 'echo "$LAB_DIR" >new; mv new dir; sleep 600'
@@ -180,9 +164,7 @@ class LabctlTestIT {
 
     @Test
     void stepsFromAJarRunBesideTheLibrary() throws Exception {
-        Files.writeString(
-                folder.resolve("Steps.java"),
-                """
+        Files.writeString(folder.resolve("Steps.java"), """
                 package mine;
                 public class Steps {
                     @io.cucumber.java.en.Then("my service has endpoints")
@@ -192,14 +174,11 @@ class LabctlTestIT {
                     }
                 }
                 """);
-        lab.script(
-                "%1$s/bin/javac -proc:none -cp %2$s -d . Steps.java; %1$s/bin/jar cf mine.jar mine"
-                        .formatted(
-                                System.getProperty("java.home"),
-                                Path.of("target/turtlelab-test.jar").toAbsolutePath()));
-        var command =
-                command(
-                        """
+        lab.script("%1$s/bin/javac -proc:none -cp %2$s -d . Steps.java; %1$s/bin/jar cf mine.jar mine"
+                .formatted(
+                        System.getProperty("java.home"),
+                        Path.of("target/turtlelab-test.jar").toAbsolutePath()));
+        var command = command("""
                         Scenario: Own
                           Given a healthy lab of 1 turtle
                           Then my service has endpoints
@@ -207,8 +186,7 @@ class LabctlTestIT {
 
         assertThat(lab.run(command + " --no-html --jar mine.jar --glue mine").output())
                 .contains("at http://127.0.", "assertions are on", "1 failed");
-        assertThat(lab.succeed("test --steps --jar mine.jar --glue mine"))
-                .contains("my service has endpoints");
+        assertThat(lab.succeed("test --steps --jar mine.jar --glue mine")).contains("my service has endpoints");
     }
 
     @Test

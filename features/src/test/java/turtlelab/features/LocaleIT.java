@@ -12,22 +12,18 @@ import turtlelab.features.fixture.CommandLineLab;
 @StartsCluster
 class LocaleIT {
     /** In escapes, since this JVM's own locale would encode the script. */
-    private static final String WORDS =
-            """
+    private static final String WORDS = """
             tokyo=$'\\xe6\\x9d\\xb1\\xe4\\xba\\xac' osaka=$'\\xe5\\xa4\\xa7\\xe9\\x98\\xaa'
             unset LANG LC_ALL TURTLE_LC_ALL
             """;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void keysAndPathsKeepTheirBytes() throws Exception {
         try (var lab = new CommandLineLab(folder, "127.0.94")) {
-            var output =
-                    lab.script(
-                            WORDS
-                                    +
-"""
+            var output = lab.script(WORDS + """
 export TURTLED_JIT=c1
 mkdir $tokyo && cp lab.yaml $tokyo && cd $tokyo
 trap 'labctl down; rm -r ../$tokyo' EXIT

@@ -51,17 +51,9 @@ class NodeFaultsIT {
 
     @BeforeEach
     void createLab(@TempDir Path folder) throws InterruptedException {
-        lab =
-                LiveLab.on(
-                        new Lab(
-                                "local",
-                                Engine.TURTLED,
-                                "t",
-                                "256m",
-                                Ports.STANDARD,
-                                "box",
-                                List.of(NODE)),
-                        new LabFolder(folder.resolve(DEEP)));
+        lab = LiveLab.on(
+                new Lab("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", List.of(NODE)),
+                new LabFolder(folder.resolve(DEEP)));
         faultInjector = new FaultInjector(lab, ProgressReporter.silent());
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
     }
@@ -120,10 +112,7 @@ class NodeFaultsIT {
             assertThat(write()).isPresent();
         }
         inject("flip-byte all");
-        assertThatThrownBy(
-                        () ->
-                                new StartAction(lab, ProgressReporter.silent(), TIMEOUT)
-                                        .run(List.of(NODE)))
+        assertThatThrownBy(() -> new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(NODE)))
                 .hasMessageContaining("died right after its start")
                 .hasMessageContaining(".wal");
     }
@@ -143,19 +132,18 @@ class NodeFaultsIT {
     }
 
     private long minutesAhead() {
-        return Math.round(
-                Duration.between(Instant.now(), write().orElseThrow()).toSeconds() / 60.0);
+        return Math.round(Duration.between(Instant.now(), write().orElseThrow()).toSeconds() / 60.0);
     }
 
     /** The node's wall clock, derived from a new key's expiration; empty if the write fails. */
     private Optional<Instant> write() {
-        var put =
-                HttpRequest.newBuilder(URI.create(lab.endpoint(NODE) + "/v2/keys/k?value=v&ttl=1"))
-                        .timeout(TIMEOUT)
-                        .PUT(HttpRequest.BodyPublishers.noBody());
-        try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            var answer =
-                    Json.read(http.send(put.build(), HttpResponse.BodyHandlers.ofString()).body());
+        var put = HttpRequest.newBuilder(URI.create(lab.endpoint(NODE) + "/v2/keys/k?value=v&ttl=1"))
+                .timeout(TIMEOUT)
+                .PUT(HttpRequest.BodyPublishers.noBody());
+        try (var http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            var answer = Json.read(
+                    http.send(put.build(), HttpResponse.BodyHandlers.ofString()).body());
             return Optional.ofNullable(answer.at("/node/expiration").textValue())
                     .map(Instant::parse);
         } catch (IOException | InterruptedException _) {

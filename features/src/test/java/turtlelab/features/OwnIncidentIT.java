@@ -18,7 +18,9 @@ import turtlelab.features.fixture.CommandLineLab;
 /** Tests a trainer's own incident, and that a fault which is only hidden is not a repair. */
 @StartsCluster
 class OwnIncidentIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private CommandLineLab lab;
 
     @BeforeEach
@@ -36,8 +38,7 @@ class OwnIncidentIT {
     void theTemplateIsPlayedFromAPackWithItsFaultHidden() throws Exception {
         lab.script("labctl incident new 01-mine; labctl lesson pack course.zip 01-mine");
 
-        assertThat(lab.succeed("incident start course.zip"))
-                .contains("PAGER  One turtle serves old");
+        assertThat(lab.succeed("incident start course.zip")).contains("PAGER  One turtle serves old");
 
         lab.script("rm -r 01-mine course.zip");
         assertThat(lab.succeed("fault list")).doesNotContain("isolate");
@@ -60,14 +61,12 @@ class OwnIncidentIT {
             })
     void aPartialRepairIsRefused(String incident, String script, String message) throws Exception {
         lab.succeed("incident start " + incident);
-        var roles =
-                Json.read(Files.readString(folder.resolve(".lab/incident.d/shift.json")))
-                        .path("cast");
+        var roles = Json.read(Files.readString(folder.resolve(".lab/incident.d/shift.json")))
+                .path("cast");
 
-        lab.script(
-                "id() { labctl ctl member list | grep $1 | cut -d, -f1; }; "
-                        + script.replace("{node}", roles.path("node").asText())
-                                .replace("{other}", roles.path("other").asText()));
+        lab.script("id() { labctl ctl member list | grep $1 | cut -d, -f1; }; "
+                + script.replace("{node}", roles.path("node").asText())
+                        .replace("{other}", roles.path("other").asText()));
 
         var finish = lab.run("incident finish");
         assertThat(finish.exitCode()).isEqualTo(7);

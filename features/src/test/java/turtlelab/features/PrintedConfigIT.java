@@ -24,13 +24,13 @@ class PrintedConfigIT {
 
     private static final int NET = 151;
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
-    private static final Map<String, String> STARTS =
-            Map.of(
-                    "yaml", "exec \"$0\" --config-file \"$1\"",
-                    "env", "set -a; . \"$1\"; exec \"$0\"",
-                    "flags", "eval \"exec \\\"\\$0\\\" $(cat \"$1\")\"");
+    private static final Map<String, String> STARTS = Map.of(
+            "yaml", "exec \"$0\" --config-file \"$1\"",
+            "env", "set -a; . \"$1\"; exec \"$0\"",
+            "flags", "eval \"exec \\\"\\$0\\\" $(cat \"$1\")\"");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @Tag(LongTags.EXTENDED)
@@ -47,15 +47,13 @@ class PrintedConfigIT {
     private void startFromEachFormat(Engine engine) throws Exception {
         int net = engine == Engine.ETCD ? NET : NET + 1;
         var host = "127.2.%d.2".formatted(net);
-        Files.writeString(
-                folder.resolve("lab.yaml"),
-                """
+        Files.writeString(folder.resolve("lab.yaml"), """
                 settings: { grpc-keepalive-timeout: 9s, max-txn-ops: 1, log-outputs: stderr }
                 nodes: [{ name: turtle1, local: %s, vm: 10.0.0.2 }]
-                """
-                        .formatted(host));
+                """.formatted(host));
         var url = "http://" + host + ":2379";
-        var program = ProgramLocator.ofThisMachine(System.getenv()).daemon(engine).toString();
+        var program =
+                ProgramLocator.ofThisMachine(System.getenv()).daemon(engine).toString();
         for (var start : STARTS.entrySet()) {
             var file = printed(start.getKey());
             var command = List.of("sh", "-c", start.getValue(), program, file.toString());
@@ -72,11 +70,10 @@ class PrintedConfigIT {
     private Path printed(String format) throws Exception {
         var file = folder.resolve("printed");
         var program = BuiltPrograms.program("labctl/bin/labctl").toString();
-        var labctl =
-                new ProcessBuilder(program, "config", "--format", format)
-                        .directory(folder.toFile())
-                        .redirectOutput(file.toFile())
-                        .start();
+        var labctl = new ProcessBuilder(program, "config", "--format", format)
+                .directory(folder.toFile())
+                .redirectOutput(file.toFile())
+                .start();
         assertThat(labctl.waitFor(TIMEOUT)).isTrue();
         assertThat(labctl.exitValue()).isZero();
         return file;

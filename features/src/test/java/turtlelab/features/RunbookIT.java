@@ -25,10 +25,10 @@ import turtlelab.features.fixture.CommandLineLab;
 @StartsCluster
 class RunbookIT {
     private static final String NETWORK = "127.0.95";
-    private static final List<String> RUNBOOKS =
-            List.of("maintenance", "recovery", "reconfiguration");
+    private static final List<String> RUNBOOKS = List.of("maintenance", "recovery", "reconfiguration");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void maintenanceWorksWithTheBundledClients() throws Exception {
@@ -43,34 +43,26 @@ class RunbookIT {
     @Tag(LongTags.ETCD_35)
     @ParameterizedTest
     @MethodSource("combinations")
-    void eachWorksWithBothClientsOnBothEngines(String runbook, String engine, boolean isReal)
-            throws Exception {
+    void eachWorksWithBothClientsOnBothEngines(String runbook, String engine, boolean isReal) throws Exception {
         var real = RealComponents.etcd35();
         // Our restore makes a directory for turtled only.
-        follow(
-                runbook,
-                engine,
-                isReal ? real : bundled(),
-                isReal || !engine.equals("turtled") ? real : bundled());
+        follow(runbook, engine, isReal ? real : bundled(), isReal || !engine.equals("turtled") ? real : bundled());
     }
 
     static Stream<Arguments> combinations() {
         return RUNBOOKS.stream()
-                .flatMap(
-                        it ->
-                                Stream.of(
-                                        Arguments.of(it, "turtled", false),
-                                        Arguments.of(it, "turtled", true),
-                                        Arguments.of(it, "etcd@3.5", false),
-                                        Arguments.of(it, "etcd@3.5", true)));
+                .flatMap(it -> Stream.of(
+                        Arguments.of(it, "turtled", false),
+                        Arguments.of(it, "turtled", true),
+                        Arguments.of(it, "etcd@3.5", false),
+                        Arguments.of(it, "etcd@3.5", true)));
     }
 
     private static Path bundled() {
         return BuiltPrograms.program("labctl/bin/etcdctl").resolveSibling("");
     }
 
-    private void follow(String runbook, String engine, Path clients, Path restorers)
-            throws Exception {
+    private void follow(String runbook, String engine, Path clients, Path restorers) throws Exception {
         try (var lab = new CommandLineLab(folder, NETWORK)) {
             Map.of(
                             "ENGINE",
@@ -92,7 +84,6 @@ class RunbookIT {
     }
 
     private static String read(String name) throws IOException {
-        return Files.readString(
-                Path.of("src/test/resources/turtlelab/features/runbook", name + ".sh"));
+        return Files.readString(Path.of("src/test/resources/turtlelab/features/runbook", name + ".sh"));
     }
 }

@@ -55,19 +55,14 @@ class SlowLinksAndDisksIT {
 
     @Test
     void aSlowDiskShowsInTheFsyncAndCommitDurations() throws Exception {
-        var metrics =
-                List.of(
-                        "etcd_disk_wal_fsync_duration_seconds",
-                        "etcd_disk_backend_commit_duration_seconds");
+        var metrics = List.of("etcd_disk_wal_fsync_duration_seconds", "etcd_disk_backend_commit_duration_seconds");
         var before = metrics.stream().map(it -> countSlow(it, "0.256")).toList();
         lab.succeed("fault add disk-slow turtle1 300ms");
         for (int i = 0; i < metrics.size(); i++) {
             var metric = metrics.get(i);
             double expected = before.get(i) + 2;
-            lab.await(
-                    () ->
-                            post(url(1), "/kv/put", "{\"key\":\"aw==\"}").contains("header")
-                                    && countSlow(metric, "0.256") >= expected);
+            lab.await(() -> post(url(1), "/kv/put", "{\"key\":\"aw==\"}").contains("header")
+                    && countSlow(metric, "0.256") >= expected);
         }
     }
 
@@ -89,11 +84,10 @@ class SlowLinksAndDisksIT {
         var put = "{\"key\":\"aw==\",\"value\":\"%s\"}".formatted("dnZ2".repeat(1_000));
         double before = countSlow(metric, "0.2048");
         lab.succeed("fault add " + fault);
-        lab.await(
-                () -> {
-                    var _ = post(url(1), "/kv/put", put);
-                    return countSlow(metric, "0.2048") >= before + 2;
-                });
+        lab.await(() -> {
+            var _ = post(url(1), "/kv/put", put);
+            return countSlow(metric, "0.2048") >= before + 2;
+        });
     }
 
     @Tag("extended")
@@ -122,10 +116,7 @@ class SlowLinksAndDisksIT {
         double disconnectsBefore = sum(disconnects, "");
         double failuresBefore = sum(failures, "");
         lab.succeed("fault add isolate turtle1");
-        lab.await(
-                () ->
-                        sum(disconnects, "") >= disconnectsBefore + 2
-                                && sum(failures, "") > failuresBefore);
+        lab.await(() -> sum(disconnects, "") >= disconnectsBefore + 2 && sum(failures, "") > failuresBefore);
         assertThat(sum("etcd_network_active_peers", "")).isZero();
     }
 
@@ -155,30 +146,25 @@ class SlowLinksAndDisksIT {
 
     private static List<String> grant(int firstId, long ttl) throws InterruptedException {
         lab.await(() -> post(url(1), "/kv/range", "{\"key\":\"aw==\"}").contains("header"));
-        var ids = IntStream.range(firstId, firstId + LEASES).mapToObj(String::valueOf).toList();
-        InParallel.forEach(
-                ids.stream().gather(Gatherers.windowFixed(10)).toList(),
-                some -> {
-                    for (var id : some) {
-                        assertThat(
-                                        post(
-                                                url(1),
-                                                "/lease/grant",
-                                                "{\"ID\":%s,\"TTL\":%d}".formatted(id, ttl)))
-                                .contains("\"TTL\":\"" + ttl);
-                    }
-                });
+        var ids = IntStream.range(firstId, firstId + LEASES)
+                .mapToObj(String::valueOf)
+                .toList();
+        InParallel.forEach(ids.stream().gather(Gatherers.windowFixed(10)).toList(), some -> {
+            for (var id : some) {
+                assertThat(post(url(1), "/lease/grant", "{\"ID\":%s,\"TTL\":%d}".formatted(id, ttl)))
+                        .contains("\"TTL\":\"" + ttl);
+            }
+        });
         return ids;
     }
 
     /** Sends one keepalive for each lease on one stream; all must be alive. */
     private static void renew(String member, List<String> ids, long ttl) {
         var body = ids.stream().map(id -> "{\"ID\":" + id + "}").collect(Collectors.joining());
-        var results =
-                post(member, "/lease/keepalive", body)
-                        .lines()
-                        .map(line -> Json.read(line).path("result"))
-                        .toList();
+        var results = post(member, "/lease/keepalive", body)
+                .lines()
+                .map(line -> Json.read(line).path("result"))
+                .toList();
         assertThat(results).map(it -> it.path("ID").asText()).isEqualTo(ids);
         assertThat(results).allMatch(it -> it.path("TTL").asLong() == ttl);
     }
@@ -187,8 +173,7 @@ class SlowLinksAndDisksIT {
     private static double countSlow(String histogram, String bound) {
         var page = metrics();
         assertThat(page).contains("le=\"" + bound + "\"");
-        return sum(page, histogram + "_count", "")
-                - sum(page, histogram + "_bucket", "le=\"" + bound + "\"");
+        return sum(page, histogram + "_count", "") - sum(page, histogram + "_bucket", "le=\"" + bound + "\"");
     }
 
     private static double sum(String metric, String label) {
@@ -207,8 +192,7 @@ class SlowLinksAndDisksIT {
     }
 
     private static String post(String member, String path, String json) {
-        return send(
-                new SimpleHttp.Request("POST", member + "/v3" + path, "application/json", json));
+        return send(new SimpleHttp.Request("POST", member + "/v3" + path, "application/json", json));
     }
 
     private static String send(SimpleHttp.Request request) {

@@ -81,13 +81,9 @@ class SlowMotionIT {
 
     @BeforeAll
     void createLab(@TempDir Path folder) throws InterruptedException {
-        var nodes =
-                IntStream.of(1, 2, 3)
-                        .mapToObj(
-                                i ->
-                                        new NodeSpec(
-                                                "turtle" + i, "127.0.125.1" + i, "10.0.125.1" + i))
-                        .toList();
+        var nodes = IntStream.of(1, 2, 3)
+                .mapToObj(i -> new NodeSpec("turtle" + i, "127.0.125.1" + i, "10.0.125.1" + i))
+                .toList();
         var plan = new Lab("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", nodes);
         lab = LiveLab.on(plan.withSettings(SETTINGS), new LabFolder(folder.resolve(".lab")));
         time = new TimeController(lab);
@@ -138,26 +134,20 @@ class SlowMotionIT {
         assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
 
         time.deliverHeld(Optional.of(accepted.number()));
-        assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
+        assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode())
+                .isEqualTo(201);
         assertThat(lab.client(leader).status().toOptional().orElseThrow().commitIndex())
                 .isEqualTo(index);
         assertThat(seen(LabEvent.Message.class).filter(it -> it.number() == append.number()))
                 .extracting(LabEvent.Message::fate)
                 .containsExactly(LabEvent.Delivery.HELD, LabEvent.Delivery.PASSED);
         await(() -> seen(LabEvent.Clock.class).anyMatch(it -> it.rate() == 0));
-        assertThat(seen(LabEvent.Clock.class))
-                .extracting(LabEvent.Clock::rate)
-                .containsExactly(1.0, 0.0);
+        assertThat(seen(LabEvent.Clock.class)).extracting(LabEvent.Clock::rate).containsExactly(1.0, 0.0);
     }
 
     @Test
     void anErrorCountedByTheInspectorAppearsInTheView() throws Exception {
-        var journal =
-                new EventJournal(
-                        InstantSource.system(),
-                        lab.time(),
-                        POLL_INTERVAL,
-                        it -> seen.add(it.event()));
+        var journal = new EventJournal(InstantSource.system(), lab.time(), POLL_INTERVAL, it -> seen.add(it.event()));
         var leader = leader();
         try (var _ = new LabMonitor(() -> Optional.of(lab), journal, lab.time(), List.of())) {
             var deadline = Deadline.in(TIMEOUT, lab.time());
@@ -187,27 +177,22 @@ class SlowMotionIT {
             held.stream().limit(1).forEach(it -> kinds.add(it.kind()));
             var _ = held.isEmpty() ? time.next() : time.deliverHeld(Optional.empty());
         }
-        assertThat(kinds)
-                .containsSubsequence("pre-vote", "pre-vote-granted", "vote", "vote-granted");
+        assertThat(kinds).containsSubsequence("pre-vote", "pre-vote-granted", "vote", "vote-granted");
         assertThat(term()).isGreaterThan(term);
         var heir = leader().name();
         await(() -> roles(heir).contains(LabEvent.RaftRole.LEADER));
-        assertThat(roles(heir))
-                .containsSubsequence(LabEvent.RaftRole.ASKING, LabEvent.RaftRole.CANDIDATE);
+        assertThat(roles(heir)).containsSubsequence(LabEvent.RaftRole.ASKING, LabEvent.RaftRole.CANDIDATE);
 
         seen.clear();
         faultInjector.healOwn();
         await(() -> roles(old.name()).contains(LabEvent.RaftRole.FOLLOWER));
-        await(
-                () ->
-                        seen(LabEvent.Patience.class)
-                                        .filter(it -> it.name().equals(old.name()))
-                                        .count()
-                                > 3);
-        assertThat(
-                        seen(LabEvent.Patience.class)
-                                .filter(it -> it.name().equals(old.name()))
-                                .distinct())
+        await(() -> seen(LabEvent.Patience.class)
+                        .filter(it -> it.name().equals(old.name()))
+                        .count()
+                > 3);
+        assertThat(seen(LabEvent.Patience.class)
+                        .filter(it -> it.name().equals(old.name()))
+                        .distinct())
                 .as("its time stands, too")
                 .hasSize(1);
     }
@@ -221,7 +206,8 @@ class SlowMotionIT {
         int changes = ThoroughMode.times(200, 1000);
         var random = new SplittableRandom(25);
         var paces = List.of(ClockSpeed.values());
-        var loads = lab.lab().nodes().stream().map(it -> load(it, done, responses)).toList();
+        var loads =
+                lab.lab().nodes().stream().map(it -> load(it, done, responses)).toList();
         try (var gate = new RelayControlClient(lab.faultDaemon())) {
             await(() -> !responses.isEmpty());
             for (int change = 0, at = 0; change < changes; change++) {
@@ -248,12 +234,11 @@ class SlowMotionIT {
         assertThat(post(leader, "/v3/lease/grant", "{\"ID\":7,\"TTL\":5}")).contains("\"7\"");
         time.set(ClockSpeed.HAND);
         var write = put(leader, "patient");
-        assertThat(
-                        Deadline.in(Duration.ofSeconds(13), lab.time())
-                                .await(POLL_INTERVAL, write::isDone))
+        assertThat(Deadline.in(Duration.ofSeconds(13), lab.time()).await(POLL_INTERVAL, write::isDone))
                 .isFalse();
         time.set(ClockSpeed.FULL);
-        assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
+        assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode())
+                .isEqualTo(201);
         assertThat(post(leader, "/v3/lease/timetolive", "{\"ID\":7}")).contains("grantedTTL");
     }
 
@@ -262,11 +247,12 @@ class SlowMotionIT {
         var deadline = Deadline.in(TIMEOUT, lab.time());
         while (!deadline.isOver()) {
             var held = time.held();
-            var wanted =
-                    held.stream()
-                            .filter(it -> it.kind().equals(kind) && it.index() == index)
-                            .findFirst();
-            var older = held.stream().filter(it -> !it.routine() && it.index() < index).findFirst();
+            var wanted = held.stream()
+                    .filter(it -> it.kind().equals(kind) && it.index() == index)
+                    .findFirst();
+            var older = held.stream()
+                    .filter(it -> !it.routine() && it.index() < index)
+                    .findFirst();
             if (older.isPresent()) {
                 time.deliverHeld(older.map(MessageEvent::number));
             } else if (wanted.isPresent()) {
@@ -277,16 +263,11 @@ class SlowMotionIT {
         throw new AssertionError("no " + kind + " among " + time.held());
     }
 
-    private CompletableFuture<Boolean> load(
-            NodeSpec node, AtomicBoolean done, Queue<Integer> responses) {
-        return put(node, "load")
-                .thenComposeAsync(
-                        answer -> {
-                            responses.add(answer.statusCode());
-                            return done.get()
-                                    ? CompletableFuture.completedFuture(true)
-                                    : load(node, done, responses);
-                        });
+    private CompletableFuture<Boolean> load(NodeSpec node, AtomicBoolean done, Queue<Integer> responses) {
+        return put(node, "load").thenComposeAsync(answer -> {
+            responses.add(answer.statusCode());
+            return done.get() ? CompletableFuture.completedFuture(true) : load(node, done, responses);
+        });
     }
 
     private void watch(List<LabEventSource> which) {
@@ -340,10 +321,9 @@ class SlowMotionIT {
     }
 
     private String post(NodeSpec node, String path, String json) throws Exception {
-        var request =
-                HttpRequest.newBuilder(URI.create(lab.endpoint(node) + path))
-                        .timeout(TIMEOUT)
-                        .POST(HttpRequest.BodyPublishers.ofString(json));
+        var request = HttpRequest.newBuilder(URI.create(lab.endpoint(node) + path))
+                .timeout(TIMEOUT)
+                .POST(HttpRequest.BodyPublishers.ofString(json));
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
     }
 

@@ -26,10 +26,11 @@ class SplitClusterIT {
 
     private static final String NETWORK = "127.0.98";
     private static final String RESTORE =
-            "rm -r .lab/turtle%1$d/data; labctl etcdutl snapshot restore s.db --data-dir"
-                    + " .lab/turtle%1$d/data";
+            "rm -r .lab/turtle%1$d/data; labctl etcdutl snapshot restore s.db --data-dir" + " .lab/turtle%1$d/data";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private CommandLineLab lab;
 
     /** Ways to split a stopped lab, by what is done to each of some nodes. */
@@ -40,9 +41,7 @@ class SplitClusterIT {
                         + " --name turtle%1$d --initial-cluster turtle%1$d=%2$s"
                         + " --initial-advertise-peer-urls %2$s",
                 "cluster IDs, so these are separate clusters"),
-        FORCE_NEW_CLUSTER(
-                "labctl start turtle%1$d --force-new-cluster; labctl stop",
-                "so these are separate clusters");
+        FORCE_NEW_CLUSTER("labctl start turtle%1$d --force-new-cluster; labctl stop", "so these are separate clusters");
 
         private final String script;
         private final String cause;
@@ -79,12 +78,11 @@ class SplitClusterIT {
         for (var mistake : Mistake.values()) {
             Collections.shuffle(nodes, random);
             // Old members would learn of their removal from a forced cluster, and exit.
-            int least =
-                    switch (mistake) {
-                        case RESTORE_ALONE -> 1;
-                        case RESTORE_WITHOUT_FLAGS -> 2;
-                        case FORCE_NEW_CLUSTER -> 3;
-                    };
+            int least = switch (mistake) {
+                case RESTORE_ALONE -> 1;
+                case RESTORE_WITHOUT_FLAGS -> 2;
+                case FORCE_NEW_CLUSTER -> 3;
+            };
             split(mistake, nodes.subList(0, random.nextInt(least, 4)));
             repair();
         }
@@ -111,23 +109,19 @@ class SplitClusterIT {
         lab.succeed("ctl --endpoints %s.2:2379 snapshot save s.db".formatted(NETWORK));
         lab.succeed("stop");
         for (int node : nodes) {
-            lab.script(
-                    mistake.script.formatted(
-                            node, "http://%s.%d:2380".formatted(NETWORK, node + 1)));
+            lab.script(mistake.script.formatted(node, "http://%s.%d:2380".formatted(NETWORK, node + 1)));
         }
-        var start =
-                lab.run("start --timeout " + (nodes.size() == 2 ? 20 : TestTimeouts.seconds(60)));
+        var start = lab.run("start --timeout " + (nodes.size() == 2 ? 20 : TestTimeouts.seconds(60)));
         assertThat(start.exitCode()).as(start.output()).isEqualTo(5);
         assertThat(start.output()).contains(mistake.cause);
         assertThat(Json.read(lab.run("status --json").output()).findValuesAsText("split"))
                 .hasSize(3);
-        assertThat(Json.read(lab.succeed("labs --json")).at("/0/healthy").asInt()).isLessThan(3);
+        assertThat(Json.read(lab.succeed("labs --json")).at("/0/healthy").asInt())
+                .isLessThan(3);
         assertThat(lab.run("status turtle1").exitCode()).isEqualTo(5);
         for (var command : List.of("up --timeout 10", "doctor", "status")) {
             var result = lab.run(command);
-            assertThat(result.exitCode())
-                    .as(result.output())
-                    .isEqualTo(command.equals("doctor") ? 7 : 5);
+            assertThat(result.exitCode()).as(result.output()).isEqualTo(command.equals("doctor") ? 7 : 5);
             assertThat(result.output())
                     .contains(mistake.cause, "fix: ")
                     .doesNotContain("cluster is healthy", "No problem found");
@@ -136,8 +130,11 @@ class SplitClusterIT {
 
     /** Types the commands that `labctl status` has just printed. */
     private void repair() throws Exception {
-        var fix =
-                lab.output().lines().filter(it -> it.startsWith("fix: ")).findFirst().orElseThrow();
+        var fix = lab.output()
+                .lines()
+                .filter(it -> it.startsWith("fix: "))
+                .findFirst()
+                .orElseThrow();
         for (var command :
                 Pattern.compile("`\\S*labctl ([^`]+)`").matcher(fix).results().toList()) {
             lab.succeed(command.group(1).replace("FILE", "s.db"));

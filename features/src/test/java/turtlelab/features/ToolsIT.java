@@ -26,11 +26,12 @@ import turtlelab.features.fixture.CommandLineLab;
 
 /** Tests {@code labctl tools} against a mirror on loopback. */
 class ToolsIT {
-    private static final String ARCHIVE =
-            "etcd-v3.5.30-linux-%s.tar.gz"
-                    .formatted(System.getProperty("os.arch").replace("aarch64", "arm64"));
+    private static final String ARCHIVE = "etcd-v3.5.30-linux-%s.tar.gz"
+            .formatted(System.getProperty("os.arch").replace("aarch64", "arm64"));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private CommandLineLab lab;
     private HttpServer server;
     private volatile boolean isCutShort;
@@ -44,7 +45,8 @@ class ToolsIT {
         lab = new CommandLineLab(folder, "127.0.93");
         lab.export("XDG_CACHE_HOME", folder.resolve("cache").toString());
         lab.export("TURTLE_JAVA_HOME", System.getProperty("java.home"));
-        lab.export("TURTLE_TOOLS_MIRROR", "http://127.0.0.1:" + server.getAddress().getPort());
+        lab.export(
+                "TURTLE_TOOLS_MIRROR", "http://127.0.0.1:" + server.getAddress().getPort());
         lab.export("no_proxy", "127.0.0.1");
     }
 
@@ -61,34 +63,27 @@ class ToolsIT {
         var bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[1];
         exchange.sendResponseHeaders(Files.isRegularFile(file) ? 200 : 404, bytes.length);
         try (var body = exchange.getResponseBody()) {
-            body.write(
-                    bytes,
-                    0,
-                    isCutShort && file.endsWith(ARCHIVE) ? bytes.length / 2 : bytes.length);
+            body.write(bytes, 0, isCutShort && file.endsWith(ARCHIVE) ? bytes.length / 2 : bytes.length);
         }
     }
 
     /** Publishes a release whose etcd only tells its version, after a change to its files. */
     private void publish(String change, String tarOptions) throws Exception {
-        lab.script(
-                """
+        lab.script("""
                 mkdir -p mirror/v3.5.30 release && cd release
                 printf '#!/bin/sh\\necho etcd Version: 3.5.30\\n' >etcd && chmod +x etcd
                 %s
                 cd .. && tar -czf mirror/v3.5.30/%s %s release
                 cd mirror/v3.5.30 && sha256sum *.gz >SHA256SUMS
-                """
-                        .formatted(change, ARCHIVE, tarOptions));
+                """.formatted(change, ARCHIVE, tarOptions));
     }
 
     private void assertRefused(String command, String message) throws Exception {
         var result = lab.run(command);
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.output()).contains(message);
-        assertThat(
-                        Objects.requireNonNullElse(
-                                folder.resolve("cache/turtlelab/tools").toFile().list(),
-                                new String[0]))
+        assertThat(Objects.requireNonNullElse(
+                        folder.resolve("cache/turtlelab/tools").toFile().list(), new String[0]))
                 .isSubsetOf(".lock");
     }
 
@@ -130,8 +125,7 @@ class ToolsIT {
                 "sed -i s/5.30/5.3/ etcd | '' | it is not etcd-3.5.30",
                 "chmod -x etcd | '' | does not run on this system"
             })
-    void aBadArchiveLeavesNothing(String change, String tarOptions, String message)
-            throws Exception {
+    void aBadArchiveLeavesNothing(String change, String tarOptions, String message) throws Exception {
         publish(change, tarOptions);
 
         assertRefused("tools install etcd --yes", message);
@@ -143,15 +137,12 @@ class ToolsIT {
         publish("cp " + RealComponents.etcd35() + "/* .", "");
         lab.export("TURTLE_TOOLS_DOWNLOAD", "yes");
 
-        assertThat(
-                        lab.script(
-                                """
+        assertThat(lab.script("""
                                 labctl up 1 --engine etcd@3.5
                                 eval "$(labctl env)"
                                 command -v etcdctl
                                 etcdctl endpoint status
-                                """))
-                .contains("installed etcd-3.5.30", "tools/etcd-3.5.30/etcdctl", ", 3.5.30, ");
+                                """)).contains("installed etcd-3.5.30", "tools/etcd-3.5.30/etcdctl", ", 3.5.30, ");
     }
 
     @Test
@@ -159,9 +150,7 @@ class ToolsIT {
     void kubeUpDownloadsItsPrograms() throws Exception {
         lab.export("TURTLE_TOOLS_DOWNLOAD", "yes");
 
-        assertThat(
-                        lab.script(
-"""
+        assertThat(lab.script("""
 files=mirror/v1.34.3/bin/linux/amd64 && mkdir -p $files
 for name in kube-apiserver kube-controller-manager kubectl; do
     cp %s/$name $files
@@ -170,8 +159,7 @@ done
 labctl up 1 && labctl kube up --port 16443
 eval "$(labctl kube env)"
 kubectl create configmap pond
-"""
-                                        .formatted(RealComponents.kubernetes())))
+""".formatted(RealComponents.kubernetes())))
                 .contains("installed kubernetes-1.34", "configmap/pond created");
     }
 }

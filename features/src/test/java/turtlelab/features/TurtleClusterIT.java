@@ -32,7 +32,8 @@ class TurtleClusterIT {
                 "turtlelab.labctl", BuiltPrograms.program("labctl/bin/labctl").toString());
     }
 
-    @RegisterExtension static final TurtleCluster CLUSTER = TurtleCluster.of(3);
+    @RegisterExtension
+    static final TurtleCluster CLUSTER = TurtleCluster.of(3);
 
     private static NodeClient client(URI endpoint) {
         return new NodeClient(endpoint.toString(), TestTimeouts.ofSeconds(10));
@@ -73,12 +74,12 @@ class TurtleClusterIT {
         CLUSTER.inject("isolate app");
 
         assertThat(app.health().toOptional()).isEmpty();
-        assertThat(client(CLUSTER.endpoints("other").getFirst()).health().toOptional()).isPresent();
+        assertThat(client(CLUSTER.endpoints("other").getFirst()).health().toOptional())
+                .isPresent();
         CLUSTER.heal();
         assertThat(client(own).health().toOptional()).isPresent();
         CLUSTER.inject("delay all 1ms --clients");
-        assertThatThrownBy(() -> CLUSTER.endpoints("leader"))
-                .hasMessageContaining("cannot name a client");
+        assertThatThrownBy(() -> CLUSTER.endpoints("leader")).hasMessageContaining("cannot name a client");
     }
 
     @Test
@@ -86,23 +87,20 @@ class TurtleClusterIT {
         var reports = Path.of("target/turtlelab");
         FileTree.remove(reports);
         CLUSTER.inject("delay turtle2 1ms");
-        var answers =
-                Map.of(
-                        "getExecutionException",
-                        Optional.of(new AssertionError()),
-                        "getRequiredTestClass",
-                        getClass(),
-                        "getRequiredTestMethod",
-                        test.getTestMethod().orElseThrow(),
-                        "getUniqueId",
-                        "id");
+        var answers = Map.of(
+                "getExecutionException",
+                Optional.of(new AssertionError()),
+                "getRequiredTestClass",
+                getClass(),
+                "getRequiredTestMethod",
+                test.getTestMethod().orElseThrow(),
+                "getUniqueId",
+                "id");
 
-        CLUSTER.afterEach(
-                (ExtensionContext)
-                        Proxy.newProxyInstance(
-                                getClass().getClassLoader(),
-                                new Class<?>[] {ExtensionContext.class},
-                                (_, method, _) -> answers.get(method.getName())));
+        CLUSTER.afterEach((ExtensionContext) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ExtensionContext.class},
+                (_, method, _) -> answers.get(method.getName())));
 
         var folder = reports.resolve("TurtleClusterIT.aFailedTestKeepsLogsAndItsTimeline-00000d1b");
         assertThat(folder.resolve("turtle3.log")).content().contains("listening for");
@@ -110,25 +108,19 @@ class TurtleClusterIT {
     }
 
     @Test
-    void anotherJvmGetsOtherAddressesAndLeavesNothingWhenKilled(@TempDir Path folder)
-            throws Exception {
+    void anotherJvmGetsOtherAddressesAndLeavesNothingWhenKilled(@TempDir Path folder) throws Exception {
         var lab = new CommandLineLab(folder, "127.47.2");
         lab.export("CLASSPATH", System.getProperty("java.class.path"));
-        var script =
-                "exec %s/bin/java -XX:TieredStopAtLevel=1 -Dturtlelab.labctl=labctl"
-                        + " -Djava.io.tmpdir=. '%s'";
+        var script = "exec %s/bin/java -XX:TieredStopAtLevel=1 -Dturtlelab.labctl=labctl" + " -Djava.io.tmpdir=. '%s'";
         var other =
-                lab.startScript(
-                        script.formatted(System.getProperty("java.home"), OtherJvm.class.getName()),
-                        "output");
+                lab.startScript(script.formatted(System.getProperty("java.home"), OtherJvm.class.getName()), "output");
         Path temporary;
         try {
             lab.await(() -> lab.output().endsWith("}\n"));
             var variables = Json.read(lab.output());
             temporary = Path.of(variables.path("LAB_DIR").asText());
             assertThat(temporary).isDirectory();
-            assertThat(URI.create(variables.path("ETCDCTL_ENDPOINTS").asText()))
-                    .isNotIn(CLUSTER.endpoints());
+            assertThat(URI.create(variables.path("ETCDCTL_ENDPOINTS").asText())).isNotIn(CLUSTER.endpoints());
         } finally {
             other.destroyForcibly();
         }
@@ -140,12 +132,8 @@ class TurtleClusterIT {
     static final class OtherJvm {
         static void main() throws IOException {
             var cluster = TurtleCluster.of(1);
-            cluster.beforeAll(
-                    (ExtensionContext)
-                            Proxy.newProxyInstance(
-                                    OtherJvm.class.getClassLoader(),
-                                    new Class<?>[] {ExtensionContext.class},
-                                    (_, _, _) -> "id"));
+            cluster.beforeAll((ExtensionContext) Proxy.newProxyInstance(
+                    OtherJvm.class.getClassLoader(), new Class<?>[] {ExtensionContext.class}, (_, _, _) -> "id"));
             System.out.println(Json.write(cluster.environment()));
             var _ = System.in.read();
         }

@@ -49,14 +49,10 @@ public record DecodedText(String text, boolean encodingKnown) {
             throw new UnreadableException(file, IoErrors.describe(e));
         }
         if (bytes.length > MAX_BYTES) {
-            throw new UnreadableException(
-                    file, "it is longer than 1 MiB, so probably the wrong file");
+            throw new UnreadableException(file, "it is longer than 1 MiB, so probably the wrong file");
         }
         return of(bytes)
-                .orElseThrow(
-                        () ->
-                                new UnreadableException(
-                                        file, "it is not a text file; save it as UTF-8 text"));
+                .orElseThrow(() -> new UnreadableException(file, "it is not a text file; save it as UTF-8 text"));
     }
 
     /** The text in these bytes, if there is one. */
@@ -90,9 +86,7 @@ public record DecodedText(String text, boolean encodingKnown) {
         if (begins(bytes, 0xFE, 0xFF) || (even && !odd)) {
             return Optional.of(StandardCharsets.UTF_16BE);
         }
-        return begins(bytes, 0xFF, 0xFE) || (odd && !even)
-                ? Optional.of(StandardCharsets.UTF_16LE)
-                : Optional.empty();
+        return begins(bytes, 0xFF, 0xFE) || (odd && !even) ? Optional.of(StandardCharsets.UTF_16LE) : Optional.empty();
     }
 
     private static boolean begins(byte[] bytes, int first, int second) {
@@ -111,7 +105,8 @@ public record DecodedText(String text, boolean encodingKnown) {
 
     private static Optional<String> decode(byte[] bytes, Charset charset) {
         try {
-            return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+            return Optional.of(
+                    charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException _) {
             return Optional.empty();
         }

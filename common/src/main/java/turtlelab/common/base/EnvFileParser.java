@@ -20,19 +20,16 @@ public final class EnvFileParser {
     private static final Pattern LEFT_SIDE = pattern("([^\\n=]*+)=");
     private static final Pattern REST_OF_LINE = pattern("[^\\n]*\\n?");
     private static final Pattern KEY = pattern("(?:export\\s+)?([A-Za-z_]\\w*)" + BLANK + "*");
-    private static final Pattern END_OF_VALUE =
-            pattern("(?:" + BLANK + "++(?:#[^\\n]*)?)?(?:\\n|\\z)");
+    private static final Pattern END_OF_VALUE = pattern("(?:" + BLANK + "++(?:#[^\\n]*)?)?(?:\\n|\\z)");
     private static final Pattern DOUBLE_QUOTED = pattern("\"((?:[^\"\\\\]++|\\\\.)*+)\"");
-    private static final Pattern CURLY_DOUBLE_QUOTED =
-            pattern("[“”„‟]((?:[^\"“”„‟\\\\]++|\\\\.)*+)[\"“”„‟]");
+    private static final Pattern CURLY_DOUBLE_QUOTED = pattern("[“”„‟]((?:[^\"“”„‟\\\\]++|\\\\.)*+)[\"“”„‟]");
     private static final Pattern SINGLE_QUOTED = pattern("'([^']*+)'");
     private static final Pattern CURLY_SINGLE_QUOTED = pattern("[‘’‚‛]([^'‘’‚‛]*+)['‘’‚‛]");
     private static final Pattern QUOTE = pattern("[\"“”„‟'‘’‚‛]");
     private static final Pattern CONTINUATION = pattern("\\\\(?:\\n|\\z)");
     private static final Pattern UNQUOTED = pattern("\\\\?(.)");
 
-    private static final String UNKNOWN_ENCODING =
-            "its characters are in an unknown encoding, save the file as UTF-8";
+    private static final String UNKNOWN_ENCODING = "its characters are in an unknown encoding, save the file as UTF-8";
 
     private final DecodedText source;
     private final Matcher token;
@@ -81,8 +78,7 @@ public final class EnvFileParser {
      * @param ignored receives the number of each line that is not an assignment, comment or heading
      * @throws SyntaxException on an unclosed quote, or a value in an unknown encoding
      */
-    public static List<Assignment> parse(DecodedText source, IntConsumer ignored)
-            throws SyntaxException {
+    public static List<Assignment> parse(DecodedText source, IntConsumer ignored) throws SyntaxException {
         return new EnvFileParser(source).assignments(ignored);
     }
 
@@ -104,11 +100,7 @@ public final class EnvFileParser {
             return Optional.empty();
         }
         var name = token.group(1);
-        var value =
-                value().orElseThrow(
-                                () ->
-                                        new SyntaxException(
-                                                start, name, "not of the form KEY=\"value\""));
+        var value = value().orElseThrow(() -> new SyntaxException(start, name, "not of the form KEY=\"value\""));
         var key = KEY.matcher(name);
         if (!key.matches()) {
             return Optional.empty();

@@ -18,14 +18,11 @@ public final class InParallel {
      *
      * @throws RuntimeException the first failure, with the others suppressed in it
      */
-    public static <T> void forEach(Collection<T> items, Consumer<T> action)
-            throws InterruptedException {
-        map(
-                items,
-                item -> {
-                    action.accept(item);
-                    return item;
-                });
+    public static <T> void forEach(Collection<T> items, Consumer<T> action) throws InterruptedException {
+        map(items, item -> {
+            action.accept(item);
+            return item;
+        });
     }
 
     /**
@@ -33,8 +30,7 @@ public final class InParallel {
      *
      * @throws RuntimeException the first failure, with the others suppressed in it
      */
-    public static <T, R> List<R> map(Collection<T> items, Function<T, R> function)
-            throws InterruptedException {
+    public static <T, R> List<R> map(Collection<T> items, Function<T, R> function) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var calls = items.stream().map(item -> call(function, item)).toList();
             var tasks = threads.invokeAll(calls);
@@ -48,11 +44,10 @@ public final class InParallel {
     }
 
     private static void throwFailuresOf(List<? extends Future<?>> tasks) {
-        var failures =
-                tasks.stream()
-                        .filter(task -> task.state() == Future.State.FAILED)
-                        .map(Future::exceptionNow)
-                        .toList();
+        var failures = tasks.stream()
+                .filter(task -> task.state() == Future.State.FAILED)
+                .map(Future::exceptionNow)
+                .toList();
         if (failures.isEmpty()) {
             return;
         }

@@ -38,9 +38,6 @@ public final class Json {
 
     /** Indented text, with all control characters in strings escaped. */
     public static String pretty(JsonNode json) {
-        return json.toPrettyString()
-                .lines()
-                .map(Printable::escaped)
-                .collect(Collectors.joining("\n"));
+        return json.toPrettyString().lines().map(Printable::escaped).collect(Collectors.joining("\n"));
     }
 }

@@ -37,11 +37,8 @@ public final class LockFile implements AutoCloseable {
     public static LockFile acquire(Path file) throws IOException {
         try {
             return tryAcquire(file, TIMEOUT, Clock.SYSTEM)
-                    .orElseThrow(
-                            () ->
-                                    new IOException(
-                                            "another labctl has held %s for ten minutes: stop it"
-                                                    .formatted(file)));
+                    .orElseThrow(() ->
+                            new IOException("another labctl has held %s for ten minutes: stop it".formatted(file)));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + file);

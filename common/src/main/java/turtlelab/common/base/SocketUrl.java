@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  */
 public record SocketUrl(String scheme, String file) {
     /** Excludes {@code unix:2379}, where unix is a host name. */
-    private static final Pattern FORM =
-            Pattern.compile("(?i)(unixs?):(?://|(?!//|[0-9]+$))(\\P{Cntrl}+)");
+    private static final Pattern FORM = Pattern.compile("(?i)(unixs?):(?://|(?!//|[0-9]+$))(\\P{Cntrl}+)");
 
     private static final Pattern HOST_AND_PORT = Pattern.compile("([A-Za-z0-9.-]+):[0-9]+");
 
@@ -21,8 +20,7 @@ public record SocketUrl(String scheme, String file) {
     public static Optional<SocketUrl> parse(String text) {
         var parts = FORM.matcher(text);
         return parts.matches()
-                ? Optional.of(
-                        new SocketUrl(parts.group(1).toLowerCase(Locale.ROOT), parts.group(2)))
+                ? Optional.of(new SocketUrl(parts.group(1).toLowerCase(Locale.ROOT), parts.group(2)))
                 : Optional.empty();
     }
 

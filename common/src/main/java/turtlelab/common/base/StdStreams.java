@@ -14,8 +14,7 @@ import java.util.function.UnaryOperator;
  * @param isErrSeparate whether stderr goes to a reader of its own: not to a terminal, and not where
  *     stdout goes
  */
-public record StdStreams(
-        InputStream in, PrintStream out, PrintStream err, BooleanSupplier isErrSeparate) {
+public record StdStreams(InputStream in, PrintStream out, PrintStream err, BooleanSupplier isErrSeparate) {
     public StdStreams(InputStream in, PrintStream out, PrintStream err) {
         this(in, out, err, () -> !out.equals(err));
     }
@@ -38,9 +37,8 @@ public record StdStreams(
     private static boolean isDescriptorSeparate() {
         var err = Path.of("/dev/fd/2");
         try {
-            boolean isTerminal =
-                    Files.isSymbolicLink(err)
-                            && Files.readSymbolicLink(err).toString().matches("/dev/(pts/|tty).*");
+            boolean isTerminal = Files.isSymbolicLink(err)
+                    && Files.readSymbolicLink(err).toString().matches("/dev/(pts/|tty).*");
             return !isTerminal && !Files.isSameFile(Path.of("/dev/fd/1"), err);
         } catch (IOException _) {
             return true;

@@ -37,8 +37,7 @@ public final class TestTimeouts {
     private static int factor() {
         var asked = System.getProperty(FACTOR, System.getProperty("lab.patience", "1"));
         if (!asked.matches("[1-9][0-9]?")) {
-            throw new IllegalStateException(
-                    "-D%s=%s: use a whole number from 1 to 99".formatted(FACTOR, asked));
+            throw new IllegalStateException("-D%s=%s: use a whole number from 1 to 99".formatted(FACTOR, asked));
         }
         return Integer.parseInt(asked);
     }

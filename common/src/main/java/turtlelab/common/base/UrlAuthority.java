@@ -16,8 +16,7 @@ public record UrlAuthority(String host, int port) {
     public static UrlAuthority of(URI url) {
         var named = NAMED.matcher(Objects.toString(url.getRawAuthority(), ""));
         return named.matches()
-                ? new UrlAuthority(
-                        named.group(1), Integer.parseInt(Objects.toString(named.group(2), "-1")))
+                ? new UrlAuthority(named.group(1), Integer.parseInt(Objects.toString(named.group(2), "-1")))
                 : new UrlAuthority(Objects.toString(url.getHost(), ""), url.getPort());
     }
 }

@@ -40,8 +40,7 @@ public final class UserLocale {
             return Optional.of(explain("the name of the working directory", "rename it"));
         }
         for (var variable : System.getenv().entrySet()) {
-            if (isReplaced(variable.getValue())
-                    && variable.getKey().matches("(ETCD|ETCDCTL|LAB)_.*")) {
+            if (isReplaced(variable.getValue()) && variable.getKey().matches("(ETCD|ETCDCTL|LAB)_.*")) {
                 return Optional.of(explain(variable.getKey(), "change it"));
             }
         }

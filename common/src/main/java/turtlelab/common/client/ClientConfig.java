@@ -12,18 +12,14 @@ import turtlelab.common.http.SimpleHttp;
  * @param route maps an advertised URL to the one to dial; they differ behind NAT
  */
 public record ClientConfig(
-        List<String> endpoints,
-        ClientCredentials credentials,
-        Duration timeout,
-        UnaryOperator<String> route) {
+        List<String> endpoints, ClientCredentials credentials, Duration timeout, UnaryOperator<String> route) {
     public ClientConfig {
         endpoints = endpoints.stream().map(credentials::url).toList();
     }
 
     /** A configuration without credentials. */
     public static ClientConfig of(List<String> endpoints, Duration timeout) {
-        return new ClientConfig(
-                endpoints, ClientCredentials.NONE, timeout, UnaryOperator.identity());
+        return new ClientConfig(endpoints, ClientCredentials.NONE, timeout, UnaryOperator.identity());
     }
 
     public ClientConfig with(ClientCredentials other) {

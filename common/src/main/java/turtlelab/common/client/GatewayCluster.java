@@ -60,8 +60,7 @@ public final class GatewayCluster {
         var urls = new ArrayList<>(clientUrls());
         Collections.rotate(urls, -index);
         return new GatewayCluster(
-                new ClientConfig(urls, config.credentials(), config.timeout(), config.route()),
-                resendsWrites);
+                new ClientConfig(urls, config.credentials(), config.timeout(), config.route()), resendsWrites);
     }
 
     public RemoteKeySpace keys() {
@@ -89,8 +88,7 @@ public final class GatewayCluster {
         return members(send("/v3/cluster/member/list", Map.of(), true));
     }
 
-    public Changed add(List<String> peerUrls, boolean learner)
-            throws IOException, GatewayException {
+    public Changed add(List<String> peerUrls, boolean learner) throws IOException, GatewayException {
         var body = new LinkedHashMap<String, Object>();
         body.put("peerURLs", peerUrls);
         body.put("isLearner", learner);
@@ -102,18 +100,15 @@ public final class GatewayCluster {
         return members(change("remove", Map.of("ID", Long.toUnsignedString(id))));
     }
 
-    public List<RemoteMember> update(long id, List<String> peerUrls)
-            throws IOException, GatewayException {
-        return members(
-                change("update", Map.of("ID", Long.toUnsignedString(id), "peerURLs", peerUrls)));
+    public List<RemoteMember> update(long id, List<String> peerUrls) throws IOException, GatewayException {
+        return members(change("update", Map.of("ID", Long.toUnsignedString(id), "peerURLs", peerUrls)));
     }
 
     public List<RemoteMember> promote(long id) throws IOException, GatewayException {
         return members(change("promote", Map.of("ID", Long.toUnsignedString(id))));
     }
 
-    private JsonNode change(String operation, Map<String, ?> body)
-            throws IOException, GatewayException {
+    private JsonNode change(String operation, Map<String, ?> body) throws IOException, GatewayException {
         return send("/v3/cluster/member/" + operation, body, false);
     }
 
@@ -124,23 +119,14 @@ public final class GatewayCluster {
 
     /** Makes the leader, which must be the first URL's member, hand over to this voter. */
     public void transferLeadership(long id) throws IOException, GatewayException {
-        send(
-                "/v3/maintenance/transfer-leadership",
-                Map.of("targetID", Long.toUnsignedString(id)),
-                false);
+        send("/v3/maintenance/transfer-leadership", Map.of("targetID", Long.toUnsignedString(id)), false);
     }
 
     /** Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member. */
     public void disarmCorrupt(long id) throws IOException, GatewayException {
         write(
                 "/v3/maintenance/alarm",
-                Map.of(
-                        "action",
-                        "DEACTIVATE",
-                        "memberID",
-                        Long.toUnsignedString(id),
-                        "alarm",
-                        "CORRUPT"));
+                Map.of("action", "DEACTIVATE", "memberID", Long.toUnsignedString(id), "alarm", "CORRUPT"));
     }
 
     /**
@@ -149,16 +135,13 @@ public final class GatewayCluster {
      */
     public Map<Long, Boolean> activePeers() {
         try {
-            var reply =
-                    config.http()
-                            .send(SimpleHttp.Request.get(clientUrls().getFirst() + "/metrics"));
+            var reply = config.http().send(SimpleHttp.Request.get(clientUrls().getFirst() + "/metrics"));
             return MetricSample.parse(reply.body(), "etcd_network_active_peers").stream()
                     .filter(it -> it.label("Remote").matches("[0-9a-f]{1,16}"))
-                    .collect(
-                            Collectors.toMap(
-                                    it -> Long.parseUnsignedLong(it.label("Remote"), 16),
-                                    it -> it.value() != 0,
-                                    Boolean::logicalOr));
+                    .collect(Collectors.toMap(
+                            it -> Long.parseUnsignedLong(it.label("Remote"), 16),
+                            it -> it.value() != 0,
+                            Boolean::logicalOr));
         } catch (IOException _) {
             return Map.of();
         }
@@ -174,8 +157,7 @@ public final class GatewayCluster {
     }
 
     /** Calls a gateway path; a request that is not repeatable is applied at most once. */
-    JsonNode send(String path, Map<String, ?> body, boolean repeatable)
-            throws IOException, GatewayException {
+    JsonNode send(String path, Map<String, ?> body, boolean repeatable) throws IOException, GatewayException {
         var failures = new ArrayList<String>();
         var learner = Optional.<GatewayException>empty();
         @Nullable IOException last = null;
@@ -204,11 +186,11 @@ public final class GatewayCluster {
         throw new UnreachableException(String.join("; ", failures), last);
     }
 
-    private JsonNode sendAsUser(String url, SimpleHttp.Request request)
-            throws IOException, GatewayException {
+    private JsonNode sendAsUser(String url, SimpleHttp.Request request) throws IOException, GatewayException {
         var login = config.credentials().login();
         try {
-            return read(config.http().send(request.withToken(login.map(Login::token).orElse(""))));
+            return read(
+                    config.http().send(request.withToken(login.map(Login::token).orElse(""))));
         } catch (GatewayException e) {
             if (login.isEmpty() || !Login.isTokenError(e.getMessage())) {
                 throw e;
@@ -221,9 +203,8 @@ public final class GatewayCluster {
     InputStream stream(String path, Map<String, ?> body) throws IOException, GatewayException {
         var url = clientUrls().getFirst();
         var login = config.credentials().login();
-        return config.http().stream(
-                SimpleHttp.Request.postJson(url + path, Json.write(body))
-                        .withToken(login.isPresent() ? logIn(url, login.get()) : ""));
+        return config.http().stream(SimpleHttp.Request.postJson(url + path, Json.write(body))
+                .withToken(login.isPresent() ? logIn(url, login.get()) : ""));
     }
 
     private String logIn(String url, Login login) throws IOException, GatewayException {
@@ -248,8 +229,7 @@ public final class GatewayCluster {
         var response = Json.read(reply.body());
         if (reply.status() != 200) {
             var text = response.path("message").asText(response.path("error").asText(reply.body()));
-            throw new GatewayException(
-                    reply.status(), text.isBlank() ? "status " + reply.status() : text.strip());
+            throw new GatewayException(reply.status(), text.isBlank() ? "status " + reply.status() : text.strip());
         }
         return response;
     }

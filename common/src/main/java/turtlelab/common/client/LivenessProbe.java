@@ -52,26 +52,21 @@ public record LivenessProbe(Clock clock, ClientConfig config) {
         for (var url : member.peerUrls()) {
             try {
                 config.peerPort(url).probe();
-                return new ProbedHealth(
-                        State.UNKNOWN, "listens for peers; " + problem, clock.since(begin));
+                return new ProbedHealth(State.UNKNOWN, "listens for peers; " + problem, clock.since(begin));
             } catch (IOException e) {
                 conclusive &= isConclusive(url, e);
                 reasons.add(url + ": " + TlsErrors.describe(e).orElse(IoErrors.describe(e)));
             }
         }
         return new ProbedHealth(
-                conclusive ? State.DEAD : State.UNKNOWN,
-                String.join("; ", reasons),
-                clock.since(begin));
+                conclusive ? State.DEAD : State.UNKNOWN, String.join("; ", reasons), clock.since(begin));
     }
 
     /** Name resolution, routing and TLS errors are inconclusive: the fault may be local. */
     private boolean isConclusive(String url, IOException failure) {
-        if (Tls.isHttps(
-                url)) { // a rejected certificate may show as nothing but a closed connection
+        if (Tls.isHttps(url)) { // a rejected certificate may show as nothing but a closed connection
             return !config.credentials().peerTls().equals(Tls.NONE)
-                    && (failure instanceof ConnectException
-                            || failure instanceof SocketTimeoutException);
+                    && (failure instanceof ConnectException || failure instanceof SocketTimeoutException);
         }
         return Stream.of("no such host", "no route", "is unreachable", "not an HTTP address")
                 .noneMatch(IoErrors.describe(failure)::contains);

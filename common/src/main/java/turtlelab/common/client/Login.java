@@ -9,11 +9,10 @@ public final class Login {
     /** A member's error for a login while authentication is off. */
     public static final String AUTH_DISABLED = "etcdserver: authentication is not enabled";
 
-    private static final Set<String> TOKEN_ERRORS =
-            Set.of(
-                    "etcdserver: invalid auth token",
-                    "etcdserver: user name is empty",
-                    "etcdserver: revision of auth store is old");
+    private static final Set<String> TOKEN_ERRORS = Set.of(
+            "etcdserver: invalid auth token",
+            "etcdserver: user name is empty",
+            "etcdserver: revision of auth store is old");
 
     private final String user;
     private final String password;

@@ -21,19 +21,16 @@ public record MembershipChanger(GatewayCluster cluster, RetryLoop retries) {
             throws IOException, GatewayException, InterruptedException {
         return apply(
                 at -> at.add(peerUrls, learner),
-                members ->
-                        members.stream()
-                                .filter(it -> it.isUnstartedAt(peerUrls) && it.learner() == learner)
-                                .findFirst()
-                                .map(it -> new GatewayCluster.Changed(it, members)));
+                members -> members.stream()
+                        .filter(it -> it.isUnstartedAt(peerUrls) && it.learner() == learner)
+                        .findFirst()
+                        .map(it -> new GatewayCluster.Changed(it, members)));
     }
 
     /** Removes the member, if it is one, and returns the others. */
-    public List<RemoteMember> remove(long id)
-            throws IOException, GatewayException, InterruptedException {
+    public List<RemoteMember> remove(long id) throws IOException, GatewayException, InterruptedException {
         return apply(
-                at -> at.remove(id),
-                members -> find(members, id).isEmpty() ? Optional.of(members) : Optional.empty());
+                at -> at.remove(id), members -> find(members, id).isEmpty() ? Optional.of(members) : Optional.empty());
     }
 
     /** Gives the member these peer URLs, and returns all members. */
@@ -44,40 +41,31 @@ public record MembershipChanger(GatewayCluster cluster, RetryLoop retries) {
 
     /** Makes the member a voter, once it has started and caught up. */
     public void promote(long id) throws IOException, GatewayException, InterruptedException {
-        var _ =
-                retries.retry(
-                        number -> {
-                            var at = cluster.startingAt(number);
-                            var members = at.members();
-                            var member =
-                                    find(members, id)
-                                            .orElseThrow(
-                                                    () ->
-                                                            new IOException(
-                                                                    "%x is not a member"
-                                                                            .formatted(id)));
-                            if (!member.started()) {
-                                throw new IOException(member.displayName() + " has not started");
-                            }
-                            return member.learner() ? at.promote(id) : members;
-                        });
+        var _ = retries.retry(number -> {
+            var at = cluster.startingAt(number);
+            var members = at.members();
+            var member = find(members, id).orElseThrow(() -> new IOException("%x is not a member".formatted(id)));
+            if (!member.started()) {
+                throw new IOException(member.displayName() + " has not started");
+            }
+            return member.learner() ? at.promote(id) : members;
+        });
     }
 
     private <T> T apply(Change<T> change, Function<List<RemoteMember>, Optional<T>> findResult)
             throws IOException, GatewayException, InterruptedException {
-        return retries.retry(
-                number -> {
-                    var at = cluster.startingAt(number);
-                    try {
-                        return change.send(at);
-                    } catch (IOException | GatewayException e) {
-                        var result = tryList(at).flatMap(findResult);
-                        if (result.isEmpty()) {
-                            throw e;
-                        }
-                        return result.get();
-                    }
-                });
+        return retries.retry(number -> {
+            var at = cluster.startingAt(number);
+            try {
+                return change.send(at);
+            } catch (IOException | GatewayException e) {
+                var result = tryList(at).flatMap(findResult);
+                if (result.isEmpty()) {
+                    throw e;
+                }
+                return result.get();
+            }
+        });
     }
 
     private static Optional<List<RemoteMember>> tryList(GatewayCluster at) {

@@ -29,19 +29,23 @@ public record MembershipStatus(List<Probed> members) {
 
     /** A copy without the members that have these IDs. */
     public MembershipStatus without(Set<Long> gone) {
-        return new MembershipStatus(
-                members.stream().filter(probed -> !gone.contains(probed.member().id())).toList());
+        return new MembershipStatus(members.stream()
+                .filter(probed -> !gone.contains(probed.member().id()))
+                .toList());
     }
 
     /** The voter counts for the quorum guard. */
     public Voters voters() {
-        var voters = members.stream().filter(probed -> !probed.member().learner()).toList();
-        var started = voters.stream().filter(probed -> probed.member().started()).count();
+        var voters =
+                members.stream().filter(probed -> !probed.member().learner()).toList();
+        var started =
+                voters.stream().filter(probed -> probed.member().started()).count();
         var healthy = voters.stream().filter(probed -> probed.health().alive()).count();
         return new Voters((int) started, (int) (voters.size() - started), (int) healthy);
     }
 
     public int learners() {
-        return (int) members.stream().filter(probed -> probed.member().learner()).count();
+        return (int)
+                members.stream().filter(probed -> probed.member().learner()).count();
     }
 }

@@ -15,10 +15,7 @@ public record MetricSample(Map<String, String> labels, double value) {
         return Pattern.compile("(?m)^" + Pattern.quote(name) + REST)
                 .matcher(text)
                 .results()
-                .map(
-                        it ->
-                                new MetricSample(
-                                        parseLabels(it.group(1)), Double.parseDouble(it.group(2))))
+                .map(it -> new MetricSample(parseLabels(it.group(1)), Double.parseDouble(it.group(2))))
                 .toList();
     }
 

@@ -41,7 +41,8 @@ public record NodeStatus(
     static NodeStatus of(JsonNode json) {
         var header = json.path("header");
         var errors = Json.texts(json.path("errors"));
-        var ownAlarm = "memberID:%s alarm:CORRUPT".formatted(header.path("member_id").asText());
+        var ownAlarm =
+                "memberID:%s alarm:CORRUPT".formatted(header.path("member_id").asText());
         return new NodeStatus(
                 unsigned(header.path("member_id")),
                 unsigned(json.path("leader")),

@@ -10,12 +10,7 @@ import java.util.Map;
  * @param limit 0 for none
  */
 public record RangeQuery(
-        String key,
-        boolean isPrefix,
-        long revision,
-        long limit,
-        boolean isSerializable,
-        boolean isCountOnly) {
+        String key, boolean isPrefix, long revision, long limit, boolean isSerializable, boolean isCountOnly) {
 
     /** A linearizable read of one key. */
     public static RangeQuery of(String key) {
@@ -45,11 +40,8 @@ public record RangeQuery(
     }
 
     Map<String, ?> json() {
-        var json =
-                new HashMap<String, Object>(
-                        isPrefix
-                                ? GatewayJson.prefixRange(key)
-                                : Map.of("key", GatewayJson.encode(key)));
+        var json = new HashMap<String, Object>(
+                isPrefix ? GatewayJson.prefixRange(key) : Map.of("key", GatewayJson.encode(key)));
         json.put("revision", revision);
         json.put("limit", limit);
         json.put("serializable", isSerializable);

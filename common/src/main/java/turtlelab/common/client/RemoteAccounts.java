@@ -27,8 +27,7 @@ public record RemoteAccounts(GatewayCluster cluster) {
     }
 
     /** Grants access to all keys with this prefix, which may be empty. */
-    public void grantPermission(String role, Access access, String prefix)
-            throws IOException, GatewayException {
+    public void grantPermission(String role, Access access, String prefix) throws IOException, GatewayException {
         var permission = new HashMap<>(GatewayJson.prefixRange(prefix));
         permission.put("permType", access.name());
         cluster.write("/v3/auth/role/grant", Map.of("name", role, "perm", permission));

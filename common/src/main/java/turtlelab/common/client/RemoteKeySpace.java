@@ -72,10 +72,7 @@ public record RemoteKeySpace(GatewayCluster cluster) {
 
     /** Writes back what was read, and returns the revision. */
     public long put(Item item) throws IOException, GatewayException {
-        return revision(
-                cluster.write(
-                        "/v3/kv/put",
-                        RemoteTxn.putJson(item.key(), item.base64Value(), item.lease())));
+        return revision(cluster.write("/v3/kv/put", RemoteTxn.putJson(item.key(), item.base64Value(), item.lease())));
     }
 
     public void delete(String key) throws IOException, GatewayException {
@@ -101,8 +98,7 @@ public record RemoteKeySpace(GatewayCluster cluster) {
     }
 
     /** Creates a key if it is absent; true if this call or an earlier identical one created it. */
-    public boolean create(String key, String value, long lease)
-            throws IOException, GatewayException {
+    public boolean create(String key, String value, long lease) throws IOException, GatewayException {
         return commit(new RemoteTxn().ifAbsent(key).put(key, value, lease)).succeeded()
                 || get(key).filter(it -> it.value().equals(value)).isPresent();
     }
@@ -113,8 +109,7 @@ public record RemoteKeySpace(GatewayCluster cluster) {
      * @param modified the expected mod revision; 0 for an absent key
      * @return the revision of the write; empty if the key has changed
      */
-    public Optional<Long> putIfAt(String key, long modified, String value)
-            throws IOException, GatewayException {
+    public Optional<Long> putIfAt(String key, long modified, String value) throws IOException, GatewayException {
         var result = commit(new RemoteTxn().ifModifiedAt(key, modified).put(key, value, 0));
         return result.succeeded() ? Optional.of(result.revision()) : Optional.empty();
     }
@@ -131,7 +126,9 @@ public record RemoteKeySpace(GatewayCluster cluster) {
 
     /** Grants a lease and returns its ID. */
     public long grant(long seconds) throws IOException, GatewayException {
-        return cluster.write("/v3/lease/grant", Map.of("TTL", "" + seconds)).path("ID").asLong();
+        return cluster.write("/v3/lease/grant", Map.of("TTL", "" + seconds))
+                .path("ID")
+                .asLong();
     }
 
     /** Renews a lease; false if it has expired. */
@@ -147,7 +144,9 @@ public record RemoteKeySpace(GatewayCluster cluster) {
 
     /** A lease's remaining seconds; negative if it has expired. */
     public long timeToLive(long lease) throws IOException, GatewayException {
-        return cluster.call("/v3/lease/timetolive", Map.of("ID", "" + lease)).path("TTL").asLong();
+        return cluster.call("/v3/lease/timetolive", Map.of("ID", "" + lease))
+                .path("TTL")
+                .asLong();
     }
 
     /** The IDs of all leases. */

@@ -10,8 +10,7 @@ import turtlelab.common.base.Json;
  * @param name empty until it has run once
  * @param clientUrls as it published them; empty until it has run once
  */
-public record RemoteMember(
-        long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+public record RemoteMember(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
     public RemoteMember {
         peerUrls = peerUrls.stream().sorted().toList();
         clientUrls = List.copyOf(clientUrls);
@@ -39,7 +38,8 @@ public record RemoteMember(
     /** Formats {@code name=url,name=url}, using the fallback if the member has no name. */
     public String entry(String fallbackName) {
         var displayName = name.isEmpty() ? fallbackName : name;
-        return String.join(",", peerUrls.stream().map(url -> displayName + "=" + url).toList());
+        return String.join(
+                ",", peerUrls.stream().map(url -> displayName + "=" + url).toList());
     }
 
     /** Reads a member of the gateway or of the peer port, which differ in the name of the ID. */

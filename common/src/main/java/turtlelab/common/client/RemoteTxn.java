@@ -33,8 +33,7 @@ public final class RemoteTxn {
     }
 
     private RemoteTxn compare(String key, String target, String field, String value) {
-        comparisons.add(
-                Map.of("key", encode(key), "target", target, "result", "EQUAL", field, value));
+        comparisons.add(Map.of("key", encode(key), "target", target, "result", "EQUAL", field, value));
         return this;
     }
 

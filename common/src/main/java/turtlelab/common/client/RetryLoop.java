@@ -31,15 +31,13 @@ public record RetryLoop(Clock clock, Duration timeout, Predicate<GatewayExceptio
     }
 
     /** Returns the result, or throws a permanent error or, on timeout, the last failure. */
-    public <T> T retry(Attempt<T> attempt)
-            throws IOException, GatewayException, InterruptedException {
+    public <T> T retry(Attempt<T> attempt) throws IOException, GatewayException, InterruptedException {
         var deadline = Deadline.in(timeout, clock);
         for (int number = 0; ; number++) {
             try {
                 return attempt.run(number);
             } catch (IOException | GatewayException e) {
-                if ((e instanceof GatewayException refusal && !isRetryable.test(refusal))
-                        || deadline.isOver()) {
+                if ((e instanceof GatewayException refusal && !isRetryable.test(refusal)) || deadline.isOver()) {
                     throw e;
                 }
                 clock.pause(RETRY_INTERVAL);

@@ -31,8 +31,7 @@ public final class DiscoveryClient {
      * @param service the service, for the log
      * @param maxRetries while the service is unreachable
      */
-    public DiscoveryClient(
-            DiscoveryRegistry registry, String service, Clock clock, int maxRetries) {
+    public DiscoveryClient(DiscoveryRegistry registry, String service, Clock clock, int maxRetries) {
         this.registry = registry;
         this.service = service;
         this.clock = clock;
@@ -90,8 +89,7 @@ public final class DiscoveryClient {
                 : new RegistrationResult.DuplicateName();
     }
 
-    private boolean isFull(String id, int size)
-            throws RegistryException, RetryLimitException, InterruptedException {
+    private boolean isFull(String id, int size) throws RegistryException, RetryLimitException, InterruptedException {
         var listing = withRetries("cluster status check", registry::list);
         return listing.entries().size() >= size && !listing.first(size).has(id);
     }
@@ -142,11 +140,7 @@ public final class DiscoveryClient {
                     throw new RetryLimitException();
                 }
                 var pause = Duration.ofSeconds(1L << Math.min(retries, MAX_DOUBLINGS));
-                LOG.info(
-                        "{}: error connecting to {}, retrying in {}s",
-                        what,
-                        service,
-                        pause.toSeconds());
+                LOG.info("{}: error connecting to {}, retrying in {}s", what, service, pause.toSeconds());
                 LOG.debug("the discovery request failed", e);
                 clock.pause(pause);
             }

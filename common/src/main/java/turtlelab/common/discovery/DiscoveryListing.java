@@ -11,10 +11,9 @@ import java.util.stream.Collectors;
  */
 public record DiscoveryListing(List<DiscoveryEntry> entries, long index) {
     public DiscoveryListing {
-        entries =
-                entries.stream()
-                        .sorted(Comparator.comparingLong(DiscoveryEntry::createdIndex))
-                        .toList();
+        entries = entries.stream()
+                .sorted(Comparator.comparingLong(DiscoveryEntry::createdIndex))
+                .toList();
     }
 
     /** The earliest entries, which form the cluster. */

@@ -35,8 +35,7 @@ public final class V2DiscoveryRegistry implements DiscoveryRegistry {
 
     @Override
     public DiscoveryListing list() throws IOException, RegistryException {
-        var reply =
-                SimpleHttp.send(Request.get(url.text() + "/?recursive=false&sorted=true"), TIMEOUT);
+        var reply = SimpleHttp.send(Request.get(url.text() + "/?recursive=false&sorted=true"), TIMEOUT);
         var response = requireSuccess(reply);
         var entries = new ArrayList<DiscoveryEntry>();
         long index = 0;
@@ -44,11 +43,10 @@ public final class V2DiscoveryRegistry implements DiscoveryRegistry {
             var key = node.path("key").asText();
             var id = key.substring(key.lastIndexOf('/') + 1);
             if (!id.startsWith("_") && !node.path("dir").asBoolean()) {
-                entries.add(
-                        new DiscoveryEntry(
-                                id,
-                                node.path("value").asText(),
-                                node.path("createdIndex").asLong()));
+                entries.add(new DiscoveryEntry(
+                        id,
+                        node.path("value").asText(),
+                        node.path("createdIndex").asLong()));
             }
             index = Math.max(index, node.path("modifiedIndex").asLong());
         }
@@ -57,9 +55,7 @@ public final class V2DiscoveryRegistry implements DiscoveryRegistry {
 
     @Override
     public boolean create(String id, String value) throws IOException, RegistryException {
-        var reply =
-                SimpleHttp.send(
-                        Request.putForm(url.key(id) + "?prevExist=false", form(value)), TIMEOUT);
+        var reply = SimpleHttp.send(Request.putForm(url.key(id) + "?prevExist=false", form(value)), TIMEOUT);
         if (code(reply) == KEY_EXISTS || reply.status() == 409) {
             return false;
         }
@@ -125,13 +121,12 @@ public final class V2DiscoveryRegistry implements DiscoveryRegistry {
     private static RegistryException refused(Reply reply) {
         var error = Json.read(reply.body());
         return error.path("errorCode").isInt()
-                ? new RegistryException(
-                        "%d: %s (%s) [%d]"
-                                .formatted(
-                                        error.path("errorCode").asInt(),
-                                        error.path("message").asText(),
-                                        error.path("cause").asText(),
-                                        error.path("index").asLong()))
+                ? new RegistryException("%d: %s (%s) [%d]"
+                        .formatted(
+                                error.path("errorCode").asInt(),
+                                error.path("message").asText(),
+                                error.path("cause").asText(),
+                                error.path("index").asLong()))
                 : new RegistryException("bad discovery endpoint (status " + reply.status() + ")");
     }
 }

@@ -25,11 +25,9 @@ public final class V3DiscoveryRegistry implements DiscoveryRegistry {
     private final String root;
 
     /** Opens a token's registry in the cluster with these client URLs. */
-    public V3DiscoveryRegistry(
-            List<String> endpoints, String token, ClientCredentials credentials) {
-        this.keys =
-                new RemoteKeySpace(
-                        new GatewayCluster(ClientConfig.of(endpoints, TIMEOUT).with(credentials)));
+    public V3DiscoveryRegistry(List<String> endpoints, String token, ClientCredentials credentials) {
+        this.keys = new RemoteKeySpace(
+                new GatewayCluster(ClientConfig.of(endpoints, TIMEOUT).with(credentials)));
         this.root = ROOT + token + "/";
     }
 
@@ -54,13 +52,13 @@ public final class V3DiscoveryRegistry implements DiscoveryRegistry {
     public DiscoveryListing list() throws IOException, RegistryException {
         var items = execute(() -> keys.under(root + "members/"));
         var entries = items.stream().map(this::entry).toList();
-        var newest = items.stream().mapToLong(RemoteKeySpace.Item::modified).max().orElse(0);
+        var newest =
+                items.stream().mapToLong(RemoteKeySpace.Item::modified).max().orElse(0);
         return new DiscoveryListing(entries, newest);
     }
 
     private DiscoveryEntry entry(RemoteKeySpace.Item item) {
-        return new DiscoveryEntry(
-                item.key().substring(key("").length()), item.value(), item.created());
+        return new DiscoveryEntry(item.key().substring(key("").length()), item.value(), item.created());
     }
 
     private String key(String id) {
@@ -74,21 +72,19 @@ public final class V3DiscoveryRegistry implements DiscoveryRegistry {
 
     @Override
     public void put(String id, String value) throws IOException, RegistryException {
-        execute(
-                () -> {
-                    keys.put(key(id), value, NO_LEASE);
-                    return id;
-                });
+        execute(() -> {
+            keys.put(key(id), value, NO_LEASE);
+            return id;
+        });
     }
 
     @Override
     public boolean delete(String id) throws IOException, RegistryException {
-        return execute(
-                () -> {
-                    var existed = keys.get(key(id)).isPresent();
-                    keys.delete(key(id));
-                    return existed;
-                });
+        return execute(() -> {
+            var existed = keys.get(key(id)).isPresent();
+            keys.delete(key(id));
+            return existed;
+        });
     }
 
     /** Returns immediately; the caller polls twice a second. */

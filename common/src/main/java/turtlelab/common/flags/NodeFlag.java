@@ -8,8 +8,7 @@ import java.util.Locale;
  * @param name without dashes, such as {@code data-dir}
  * @param defaultText in the form a user would write
  */
-public record NodeFlag(
-        String name, FlagKind kind, String defaultText, Support support, String help) {
+public record NodeFlag(String name, FlagKind kind, String defaultText, Support support, String help) {
     /** How far the node supports a flag. */
     public enum Support {
         /** It means what it means in etcd. */

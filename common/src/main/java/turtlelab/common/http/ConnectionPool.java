@@ -44,8 +44,7 @@ final class ConnectionPool {
 
     private void evict() {
         while (idle.size() > MAX_IDLE
-                || (!idle.isEmpty()
-                        && Clock.SYSTEM.since(idle.getFirst().since).compareTo(MAX_AGE) > 0)) {
+                || (!idle.isEmpty() && Clock.SYSTEM.since(idle.getFirst().since).compareTo(MAX_AGE) > 0)) {
             idle.remove().connection.close();
         }
     }

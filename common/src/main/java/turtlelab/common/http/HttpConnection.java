@@ -37,8 +37,10 @@ public final class HttpConnection implements AutoCloseable {
     /** The timeout of a wait that only an interrupt or {@link #close} ends. */
     public static final Duration UNLIMITED = Duration.ofDays(36_500);
 
-    private static final Http1Config LIMITS =
-            Http1Config.custom().setMaxLineLength(16 << 10).setMaxHeaderCount(100).build();
+    private static final Http1Config LIMITS = Http1Config.custom()
+            .setMaxLineLength(16 << 10)
+            .setMaxHeaderCount(100)
+            .build();
 
     private final DefaultBHttpClientConnection protocol = new DefaultBHttpClientConnection(LIMITS);
     private final ChannelSocket socket;
@@ -49,21 +51,15 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     /** Connects to the server of an HTTP, HTTPS or Unix socket URL. No request is sent yet. */
-    public static HttpConnection open(
-            String url, Tls tls, Duration connectTimeout, Duration handshakeTimeout)
+    public static HttpConnection open(String url, Tls tls, Duration connectTimeout, Duration handshakeTimeout)
             throws IOException {
         var unix = SocketUrl.parse(url);
         var server = unix.isPresent() ? new UrlAuthority(unix.get().host(), 0) : server(url);
-        var address =
-                unix.isPresent()
-                        ? unix.get().address()
-                        : new InetSocketAddress(
-                                InetAddress.getByName(server.host()), server.port());
-        var socket =
-                new ChannelSocket(
-                        unix.isPresent()
-                                ? SocketChannel.open(StandardProtocolFamily.UNIX)
-                                : SocketChannel.open());
+        var address = unix.isPresent()
+                ? unix.get().address()
+                : new InetSocketAddress(InetAddress.getByName(server.host()), server.port());
+        var socket = new ChannelSocket(
+                unix.isPresent() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open());
         try {
             socket.limit(connectTimeout);
             socket.connect(address);
@@ -88,9 +84,7 @@ public final class HttpConnection implements AutoCloseable {
             throw new IOException("not an HTTP address: " + url);
         }
         int standard = Tls.isHttps(url) ? 443 : 80;
-        return new UrlAuthority(
-                given.host().replaceAll("[\\[\\]]", ""),
-                given.port() < 0 ? standard : given.port());
+        return new UrlAuthority(given.host().replaceAll("[\\[\\]]", ""), given.port() < 0 ? standard : given.port());
     }
 
     private static URI parse(String url) throws IOException {
@@ -123,9 +117,7 @@ public final class HttpConnection implements AutoCloseable {
             if (MessageSupport.canResponseHaveBody(request.method(), response)) {
                 protocol.receiveResponseEntity(response);
             }
-            reusable =
-                    DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
-                            message, response, HttpCoreContext.create());
+            reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(message, response, HttpCoreContext.create());
             return new Response(response);
         } catch (NoHttpResponseException e) {
             throw new IOException("connection closed without a response", e);
@@ -185,8 +177,7 @@ public final class HttpConnection implements AutoCloseable {
         /** The body, with a timeout for each read. Closing it closes the connection. */
         public InputStream body(Duration timeout) throws IOException {
             var entity = message.getEntity();
-            return new FilterInputStream(
-                    entity == null ? InputStream.nullInputStream() : entity.getContent()) {
+            return new FilterInputStream(entity == null ? InputStream.nullInputStream() : entity.getContent()) {
                 @Override
                 public int read(byte[] bytes, int offset, int length) throws IOException {
                     socket.limit(timeout);

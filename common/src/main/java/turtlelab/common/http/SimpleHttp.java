@@ -15,12 +15,7 @@ import turtlelab.common.tls.Tls;
  * @param timeout for the response's headers, and for each read of its body
  * @param keepAlive whether connections are reused
  */
-public record SimpleHttp(
-        Tls tls,
-        Duration connectTimeout,
-        Duration timeout,
-        int maxResponseBytes,
-        boolean keepAlive) {
+public record SimpleHttp(Tls tls, Duration connectTimeout, Duration timeout, int maxResponseBytes, boolean keepAlive) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final ConnectionPool POOL = new ConnectionPool();
 
@@ -31,12 +26,7 @@ public record SimpleHttp(
      * @param repeatable whether it may be resent if a reused connection turns out to be closed
      */
     public record Request(
-            String method,
-            String url,
-            String contentType,
-            String body,
-            String token,
-            boolean repeatable) {
+            String method, String url, String contentType, String body, String token, boolean repeatable) {
         public Request(String method, String url, String contentType, String body) {
             this(method, url, contentType, body, "", true);
         }
@@ -104,9 +94,7 @@ public record SimpleHttp(
      * @throws IOException if no complete response arrived; the message is a short reason
      */
     public Reply send(Request request) throws IOException {
-        var key =
-                new ConnectionPool.Key(
-                        HttpConnection.server(request.url), Tls.isHttps(request.url), tls);
+        var key = new ConnectionPool.Key(HttpConnection.server(request.url), Tls.isHttps(request.url), tls);
         var idle = keepAlive ? POOL.take(key) : Optional.<HttpConnection>empty();
         if (idle.isPresent()) {
             try {
@@ -117,25 +105,19 @@ public record SimpleHttp(
                 }
             }
         }
-        return exchange(
-                key, HttpConnection.open(request.url, tls, connectTimeout, timeout), request);
+        return exchange(key, HttpConnection.open(request.url, tls, connectTimeout, timeout), request);
     }
 
-    private Reply exchange(ConnectionPool.Key key, HttpConnection connection, Request request)
-            throws IOException {
+    private Reply exchange(ConnectionPool.Key key, HttpConnection connection, Request request) throws IOException {
         boolean keep = false;
         try {
             var response = connection.send(request, timeout);
             var body = response.body(timeout).readNBytes(maxResponseBytes + 1);
             if (body.length > maxResponseBytes) {
-                throw new IOException(
-                        "the response is larger than %d MiB".formatted(maxResponseBytes >> 20));
+                throw new IOException("the response is larger than %d MiB".formatted(maxResponseBytes >> 20));
             }
             keep = keepAlive;
-            return new Reply(
-                    response.status(),
-                    new String(body, UTF_8),
-                    response.header("X-Etcd-Cluster-Id"));
+            return new Reply(response.status(), new String(body, UTF_8), response.header("X-Etcd-Cluster-Id"));
         } finally {
             if (keep) {
                 POOL.release(key, connection);

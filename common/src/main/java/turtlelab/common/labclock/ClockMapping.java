@@ -11,8 +11,7 @@ import java.time.Duration;
  * @param reading the lab time at the start
  * @param isPauseLimited whether a pause ends after {@link #MAX_PAUSE}
  */
-public record ClockMapping(
-        ClockSpeed speed, long fastForward, long since, long reading, boolean isPauseLimited) {
+public record ClockMapping(ClockSpeed speed, long fastForward, long since, long reading, boolean isPauseLimited) {
 
     /** A clock paused for this long counts as forgotten and resumes full speed. */
     public static final Duration MAX_PAUSE = Duration.ofMinutes(10);
@@ -30,9 +29,7 @@ public record ClockMapping(
     /** The effective speed, regardless of a fast-forward. */
     public ClockSpeed speedAt(long hostNanos) {
         boolean forgotten =
-                speed == ClockSpeed.HAND
-                        && isPauseLimited
-                        && hostNanos - since - fastForward >= MAX_PAUSE.toNanos();
+                speed == ClockSpeed.HAND && isPauseLimited && hostNanos - since - fastForward >= MAX_PAUSE.toNanos();
         return forgotten ? ClockSpeed.FULL : speed;
     }
 

@@ -28,9 +28,7 @@ public enum ClockSpeed {
     }
 
     long toLabNanos(long hostNanos) {
-        return this == HAND
-                ? Math.max(0, hostNanos - ClockMapping.MAX_PAUSE.toNanos())
-                : hostNanos / divisor;
+        return this == HAND ? Math.max(0, hostNanos - ClockMapping.MAX_PAUSE.toNanos()) : hostNanos / divisor;
     }
 
     @Override

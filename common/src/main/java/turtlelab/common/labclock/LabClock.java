@@ -30,8 +30,7 @@ public final class LabClock {
     /** The environment variable that gives a node the clock file to follow. */
     public static final String VARIABLE = "TURTLED_LAB_CLOCK";
 
-    private static final VarHandle WORD =
-            MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle WORD = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final List<ClockSpeed> SPEEDS = List.of(ClockSpeed.values());
 
     // Page layout: speed, fast-forward and start; the same for the previous mapping, and its
@@ -50,8 +49,7 @@ public final class LabClock {
 
     private final ByteBuffer file;
     private final Clock host;
-    private volatile Snapshot snapshot =
-            new Snapshot(0, new ClockMapping(ClockSpeed.FULL, 0, 0, 0, true));
+    private volatile Snapshot snapshot = new Snapshot(0, new ClockMapping(ClockSpeed.FULL, 0, 0, 0, true));
 
     private record Snapshot(long version, ClockMapping mapping) {}
 
@@ -79,9 +77,7 @@ public final class LabClock {
             }
             long version = bytes.getLong(VERSION);
             var mapping = mapping(bytes, page(version), 0);
-            return mapping.since() == unstarted(version)
-                    ? mapping.speed()
-                    : mapping.speedAt(host.nanos());
+            return mapping.since() == unstarted(version) ? mapping.speed() : mapping.speedAt(host.nanos());
         } catch (IOException _) {
             return ClockSpeed.FULL;
         }
@@ -122,10 +118,7 @@ public final class LabClock {
         var before = old.mapping();
         long version = old.version() + 1;
         int page = page(version);
-        write(
-                page,
-                new ClockMapping(
-                        speed, fastForward.toNanos(), unstarted(version), 0, isPauseLimited));
+        write(page, new ClockMapping(speed, fastForward.toNanos(), unstarted(version), 0, isPauseLimited));
         write(page + BEFORE, before);
         file.putLong(page + READING, before.reading());
         WORD.setVolatile(file, VERSION, version);
@@ -133,8 +126,7 @@ public final class LabClock {
     }
 
     private void write(int at, ClockMapping mapping) {
-        long speed =
-                SPEEDS.indexOf(mapping.speed()) | (mapping.isPauseLimited() ? 0 : UNLIMITED_PAUSE);
+        long speed = SPEEDS.indexOf(mapping.speed()) | (mapping.isPauseLimited() ? 0 : UNLIMITED_PAUSE);
         file.putLong(at, speed).putLong(at + FAST_FORWARD, mapping.fastForward());
         WORD.setVolatile(file, at + SINCE, mapping.since());
     }

@@ -40,11 +40,8 @@ public record LabSocket(Path data) {
      */
     public ServerSocketChannel listen() throws IOException {
         Files.deleteIfExists(file());
-        var server =
-                open(
-                        address ->
-                                ServerSocketChannel.open(StandardProtocolFamily.UNIX)
-                                        .bind(address));
+        var server = open(
+                address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
         Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-------"));
         return server;
     }

@@ -11,15 +11,13 @@ import java.util.regex.Pattern;
  * @param offsetMillis how far the wall clock is ahead
  * @param pace the rate of both clocks; 1 is normal
  */
-public record NodeFaults(
-        boolean full, boolean syncFails, long syncMillis, long offsetMillis, double pace) {
+public record NodeFaults(boolean full, boolean syncFails, long syncMillis, long offsetMillis, double pace) {
 
     public static final NodeFaults NONE = new NodeFaults(false, false, 0, 0, 1);
 
     private static final Pattern LINE =
-            Pattern.compile(
-                    "full=(true|false) fails=(true|false) sync=(\\d{1,9}) offset=(-?\\d{1,15})"
-                            + " pace=(\\d{1,6}\\.\\d{1,9})");
+            Pattern.compile("full=(true|false) fails=(true|false) sync=(\\d{1,9}) offset=(-?\\d{1,15})"
+                    + " pace=(\\d{1,6}\\.\\d{1,9})");
 
     /** Combines two sets of faults. */
     public NodeFaults and(NodeFaults other) {
@@ -46,13 +44,11 @@ public record NodeFaults(
     public static Optional<NodeFaults> parse(String line) {
         return Optional.of(LINE.matcher(line))
                 .filter(it -> it.matches())
-                .map(
-                        it ->
-                                new NodeFaults(
-                                        Boolean.parseBoolean(it.group(1)),
-                                        Boolean.parseBoolean(it.group(2)),
-                                        Long.parseLong(it.group(3)),
-                                        Long.parseLong(it.group(4)),
-                                        Double.parseDouble(it.group(5))));
+                .map(it -> new NodeFaults(
+                        Boolean.parseBoolean(it.group(1)),
+                        Boolean.parseBoolean(it.group(2)),
+                        Long.parseLong(it.group(3)),
+                        Long.parseLong(it.group(4)),
+                        Double.parseDouble(it.group(5))));
     }
 }

@@ -22,18 +22,16 @@ public final class QuorumGuard {
             return oneAtATime(now);
         }
         var later = now.withNewcomer();
-        var arithmetic =
-                "%s. With the newcomer %d voters need %d; if it never starts %s healthy."
-                        .formatted(now, later.count(), later.quorum(), Voters.are(later.healthy()));
+        var arithmetic = "%s. With the newcomer %d voters need %d; if it never starts %s healthy."
+                .formatted(now, later.count(), later.quorum(), Voters.are(later.healthy()));
         if (later.hasQuorum()) {
             return new Allowed(arithmetic, Optional.empty());
         }
         if (now.count() == 1 && now.healthy() == 1) {
             return new Allowed(
                     arithmetic,
-                    Optional.of(
-                            "one member becomes two: writes stop until the second has started;"
-                                    + " add it as a learner to avoid that"));
+                    Optional.of("one member becomes two: writes stop until the second has started;"
+                            + " add it as a learner to avoid that"));
         }
         return new Refused(
                 arithmetic,
@@ -49,24 +47,18 @@ public final class QuorumGuard {
             return oneAtATime(now);
         }
         if (learners > 0) {
-            return new Refused(
-                    now + ". A learner is already pending.",
-                    "promote or remove that learner first");
+            return new Refused(now + ". A learner is already pending.", "promote or remove that learner first");
         }
         return now.hasQuorum()
-                ? new Allowed(
-                        now + ". A learner does not vote, so the quorum is unchanged.",
-                        Optional.empty())
+                ? new Allowed(now + ". A learner does not vote, so the quorum is unchanged.", Optional.empty())
                 : noQuorum(now);
     }
 
     /** Whether a learner that has caught up may be promoted. */
     public static QuorumVerdict promote(Voters now) {
         var voters = now.count() + 1;
-        var arithmetic =
-                "%s. Promoted, %d voters need %d; %s healthy."
-                        .formatted(
-                                now, voters, Voters.quorum(voters), Voters.are(now.healthy() + 1));
+        var arithmetic = "%s. Promoted, %d voters need %d; %s healthy."
+                .formatted(now, voters, Voters.quorum(voters), Voters.are(now.healthy() + 1));
         if (!now.hasQuorum()) {
             return noQuorum(now);
         }
@@ -84,12 +76,10 @@ public final class QuorumGuard {
             return new Refused(now + ".", "the last member cannot be removed: stop it instead");
         }
         var later = now.without(isUp);
-        var arithmetic =
-                "%s. Without a member that is %s: %s.".formatted(now, isUp ? "up" : "down", later);
+        var arithmetic = "%s. Without a member that is %s: %s.".formatted(now, isUp ? "up" : "down", later);
         return later.hasQuorum()
                 ? new Allowed(arithmetic, Optional.empty())
-                : new Refused(
-                        arithmetic, "bring a dead member back first, or remove that one instead");
+                : new Refused(arithmetic, "bring a dead member back first, or remove that one instead");
     }
 
     /**
@@ -101,12 +91,10 @@ public final class QuorumGuard {
         return switch (remove(now, false)) {
             case Refused refused -> refused;
             case Allowed(var arithmetic, var _) ->
-                    switch (addVoter(now.without(false))) {
-                        case Refused(var more, var fix) ->
-                                new Refused(arithmetic + " " + more, fix);
-                        case Allowed(var more, var warning) ->
-                                new Allowed(arithmetic + " " + more, warning);
-                    };
+                switch (addVoter(now.without(false))) {
+                    case Refused(var more, var fix) -> new Refused(arithmetic + " " + more, fix);
+                    case Allowed(var more, var warning) -> new Allowed(arithmetic + " " + more, warning);
+                };
         };
     }
 
@@ -120,9 +108,7 @@ public final class QuorumGuard {
         return later.hasQuorum()
                 ? new Allowed(
                         arithmetic + ".",
-                        later.tolerance() > 0
-                                ? Optional.empty()
-                                : Optional.of("no further failure is tolerated then"))
+                        later.tolerance() > 0 ? Optional.empty() : Optional.of("no further failure is tolerated then"))
                 : new Refused(arithmetic + ": writes would stop.", insteadOfLosing(now));
     }
 
@@ -131,15 +117,12 @@ public final class QuorumGuard {
             return "stop %d at a time, and bring %s back before the next"
                     .formatted(now.tolerance(), now.tolerance() == 1 ? "it" : "them");
         }
-        return now.down() > 0
-                ? "bring a dead member back first"
-                : "add members first: with three, one may fail";
+        return now.down() > 0 ? "bring a dead member back first" : "add members first: with three, one may fail";
     }
 
     private static QuorumVerdict oneAtATime(Voters now) {
         return new Refused(
-                now + ". A member that was added has not started.",
-                "start or remove that member first: one at a time");
+                now + ". A member that was added has not started.", "start or remove that member first: one at a time");
     }
 
     private static QuorumVerdict noQuorum(Voters now) {

@@ -11,8 +11,7 @@ package turtlelab.common.quorum;
 public record Voters(int started, int unstarted, int healthy) {
     public Voters {
         if (started < 0 || unstarted < 0 || healthy < 0 || healthy > started + unstarted) {
-            throw new IllegalArgumentException(
-                    "%d started, %d not, %d healthy".formatted(started, unstarted, healthy));
+            throw new IllegalArgumentException("%d started, %d not, %d healthy".formatted(started, unstarted, healthy));
         }
     }
 
@@ -59,9 +58,7 @@ public record Voters(int started, int unstarted, int healthy) {
     Voters without(boolean up) {
         var rest = Math.max(0, started - 1);
         return new Voters(
-                rest,
-                started == 0 ? unstarted - 1 : unstarted,
-                Math.min(up ? healthy - 1 : healthy, count() - 1));
+                rest, started == 0 ? unstarted - 1 : unstarted, Math.min(up ? healthy - 1 : healthy, count() - 1));
     }
 
     /** Such as {@code 3 voters need 2 for a quorum; 2 are healthy}. */

@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 /** Durations as Go writes them: {@code 300ms}, {@code 1.5s}, {@code 1m30s}. */
 public final class GoDuration {
 
-    private static final Pattern PART =
-            Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|ms|s|m|h)");
+    private static final Pattern PART = Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|ms|s|m|h)");
     private static final Pattern WHOLE = Pattern.compile("[-+]?(" + PART.pattern() + ")+");
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
@@ -74,8 +73,7 @@ public final class GoDuration {
     }
 
     private static String withSeconds(Duration duration) {
-        var seconds =
-                decimal(duration.toSecondsPart() * 1_000_000_000L + duration.toNanosPart(), 9);
+        var seconds = decimal(duration.toSecondsPart() * 1_000_000_000L + duration.toNanosPart(), 9);
         if (duration.toMinutes() == 0) {
             return seconds + "s";
         }

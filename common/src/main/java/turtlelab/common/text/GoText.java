@@ -26,13 +26,10 @@ public final class GoText {
     private static final int LINE_SEPARATOR = 0x2028;
     private static final int PARAGRAPH_SEPARATOR = 0x2029;
 
-    private static final Pattern INTEGER =
-            Pattern.compile("([+-]?)(?:(0[xbo]?)_?)?([0-9a-f]++(?:_[0-9a-f]++)*+)");
+    private static final Pattern INTEGER = Pattern.compile("([+-]?)(?:(0[xbo]?)_?)?([0-9a-f]++(?:_[0-9a-f]++)*+)");
 
     private static final Pattern LITERAL_PART =
-            Pattern.compile(
-                    "(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|"
-                            + "u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
+            Pattern.compile("(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|" + "u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
 
     private GoText() {}
 
@@ -47,8 +44,7 @@ public final class GoText {
                 case '\n' -> quoted.append("\\n");
                 case '\r' -> quoted.append("\\r");
                 case '\t' -> quoted.append("\\t");
-                case '<', '>', '&', LINE_SEPARATOR, PARAGRAPH_SEPARATOR ->
-                        quoted.append("\\u%04x".formatted(point));
+                case '<', '>', '&', LINE_SEPARATOR, PARAGRAPH_SEPARATOR -> quoted.append("\\u%04x".formatted(point));
                 default -> {
                     if (point < SPACE) quoted.append("\\u%04x".formatted(point));
                     else quoted.appendCodePoint(point);
@@ -116,15 +112,15 @@ public final class GoText {
      */
     public static String unquoted(String inner) {
         var bytes = new ByteArrayOutputStream();
-        for (var part : LITERAL_PART.matcher(inner).results().map(MatchResult::group).toList()) {
+        for (var part :
+                LITERAL_PART.matcher(inner).results().map(MatchResult::group).toList()) {
             if (!part.startsWith("\\") || part.length() == 1) {
                 bytes.writeBytes(part.getBytes(UTF_8));
             } else if (part.length() == 2) {
                 bytes.writeBytes(String.valueOf(control(part.charAt(1))).getBytes(UTF_8));
             } else if (part.charAt(1) == 'u') {
-                bytes.writeBytes(
-                        Character.toString(Integer.parseInt(part.substring(2), HEX))
-                                .getBytes(UTF_8));
+                bytes.writeBytes(Character.toString(Integer.parseInt(part.substring(2), HEX))
+                        .getBytes(UTF_8));
             } else {
                 bytes.write(
                         part.charAt(1) == 'x'
@@ -166,13 +162,12 @@ public final class GoText {
         if (!parts.matches()) {
             return OptionalLong.empty();
         }
-        int radix =
-                switch (Objects.requireNonNullElse(parts.group(2), "")) {
-                    case "0x" -> HEX;
-                    case "0b" -> 2;
-                    case "0o", "0" -> 8;
-                    default -> 10;
-                };
+        int radix = switch (Objects.requireNonNullElse(parts.group(2), "")) {
+            case "0x" -> HEX;
+            case "0b" -> 2;
+            case "0o", "0" -> 8;
+            default -> 10;
+        };
         try {
             return OptionalLong.of(
                     Long.parseLong(parts.group(1) + parts.group(3).replace("_", ""), radix));

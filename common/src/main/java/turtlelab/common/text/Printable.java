@@ -26,9 +26,7 @@ public final class Printable {
 
     /** Replaces each such character by its Unicode escape, as in Java and JSON. */
     public static String escaped(String text) {
-        return UNPRINTABLE
-                .matcher(text)
-                .replaceAll(it -> Matcher.quoteReplacement(unicodeEscapes(it.group())));
+        return UNPRINTABLE.matcher(text).replaceAll(it -> Matcher.quoteReplacement(unicodeEscapes(it.group())));
     }
 
     private static String unicodeEscapes(String characters) {

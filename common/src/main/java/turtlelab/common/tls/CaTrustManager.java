@@ -80,15 +80,11 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
 
     private static boolean allows(@Nullable SSLSession handshake, String algorithm) {
         return !(handshake instanceof ExtendedSSLSession session)
-                || Stream.of(session.getLocalSupportedSignatureAlgorithms())
-                        .anyMatch(algorithm::equalsIgnoreCase);
+                || Stream.of(session.getLocalSupportedSignatureAlgorithms()).anyMatch(algorithm::equalsIgnoreCase);
     }
 
     private void verifyServer(
-            X509Certificate[] chain,
-            String authType,
-            @Nullable SSLSession handshake,
-            SSLParameters parameters)
+            X509Certificate[] chain, String authType, @Nullable SSLSession handshake, SSLParameters parameters)
             throws CertificateException {
         if (skipVerify) {
             return;
@@ -99,31 +95,26 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
         }
         var identification = parameters.getEndpointIdentificationAlgorithm();
         if (identification != null && !identification.isEmpty()) {
-            verifyHost(
-                    new CertificateInfo(chain[0]),
-                    handshake == null ? null : handshake.getPeerHost());
+            verifyHost(new CertificateInfo(chain[0]), handshake == null ? null : handshake.getPeerHost());
         }
     }
 
-    private static void verifyHost(CertificateInfo server, @Nullable String host)
-            throws RejectedException {
+    private static void verifyHost(CertificateInfo server, @Nullable String host) throws RejectedException {
         if (host == null) {
             throw new RejectedException("x509: the connection has no host name to verify");
         }
         if (!server.isValidFor(host)) {
-            throw new RejectedException(
-                    "x509: certificate is valid for "
-                            + server.subjectAltNames()
-                            + ", not for this host; its subjectAltName needs "
-                            + CertificateInfo.subjectAltNameFor(host));
+            throw new RejectedException("x509: certificate is valid for "
+                    + server.subjectAltNames()
+                    + ", not for this host; its subjectAltName needs "
+                    + CertificateInfo.subjectAltNameFor(host));
         }
     }
 
     private ChainVerifier verifier() throws RejectedException {
         return file.isPresent()
                 ? new ChainVerifier(roots, "it needs the signature of " + file.get())
-                : new ChainVerifier(
-                        List.of(system().getAcceptedIssuers()), "name the file of its CA");
+                : new ChainVerifier(List.of(system().getAcceptedIssuers()), "name the file of its CA");
     }
 
     /** Loaded on first use, because the system has many CAs. */
@@ -149,8 +140,7 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType)
-            throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         verify(List.of(chain), Role.CLIENT, null);
     }
 
@@ -167,8 +157,7 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType)
-            throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         verifyServer(chain, authType, null, new SSLParameters());
     }
 

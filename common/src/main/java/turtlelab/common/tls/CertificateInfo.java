@@ -21,8 +21,7 @@ public record CertificateInfo(X509Certificate certificate) {
     public String commonName() {
         try {
             var name = "";
-            for (var part :
-                    new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
+            for (var part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
                 var common = part.toAttributes().get("CN");
                 if (common != null && common.get() instanceof String text) {
                     name = text;
@@ -51,8 +50,7 @@ public record CertificateInfo(X509Certificate certificate) {
         }
         var name = host.replaceFirst("[.]$", "");
         var wildcard = name.replaceFirst("^[^.]+[.]", "*.");
-        return names().stream()
-                .anyMatch(it -> it.equalsIgnoreCase(name) || it.equalsIgnoreCase(wildcard));
+        return names().stream().anyMatch(it -> it.equalsIgnoreCase(name) || it.equalsIgnoreCase(wildcard));
     }
 
     /** Names and addresses with their type, in openssl's notation. */
@@ -89,11 +87,7 @@ public record CertificateInfo(X509Certificate certificate) {
             return Optional.of(prefix + "after " + notAfter() + "; renew it");
         }
         return now.isBefore(begin)
-                ? Optional.of(
-                        prefix
-                                + "before "
-                                + begin
-                                + "; check the clocks of this machine and the issuer")
+                ? Optional.of(prefix + "before " + begin + "; check the clocks of this machine and the issuer")
                 : Optional.empty();
     }
 

@@ -52,14 +52,10 @@ public final class CertificateIssuer {
      * @param commonName may be empty
      * @param hosts names and addresses; without any it is a client-only certificate
      */
-    public record Request(
-            String organisation, String commonName, List<String> hosts, Instant notAfter) {
+    public record Request(String organisation, String commonName, List<String> hosts, Instant notAfter) {
         X500Name subject() {
             var name = new X500NameBuilder().addRDN(BCStyle.O, new DERUTF8String(organisation));
-            return (commonName.isEmpty()
-                            ? name
-                            : name.addRDN(BCStyle.CN, new DERUTF8String(commonName)))
-                    .build();
+            return (commonName.isEmpty() ? name : name.addRDN(BCStyle.CN, new DERUTF8String(commonName))).build();
         }
     }
 
@@ -111,39 +107,29 @@ public final class CertificateIssuer {
 
     private CertifiedKey sign(Request request, KeyPair keys, boolean isCa) {
         var begin = Collections.min(List.of(Instant.now(), request.notAfter())).minus(BACKDATING);
-        var builder =
-                new JcaX509v3CertificateBuilder(
-                        issuer,
-                        new BigInteger(SERIAL_BITS, new SecureRandom()),
-                        Date.from(begin),
-                        Date.from(request.notAfter()),
-                        request.subject(),
-                        keys.getPublic());
+        var builder = new JcaX509v3CertificateBuilder(
+                issuer,
+                new BigInteger(SERIAL_BITS, new SecureRandom()),
+                Date.from(begin),
+                Date.from(request.notAfter()),
+                request.subject(),
+                keys.getPublic());
         try {
             var ids = new JcaX509ExtensionUtils();
             builder.addExtension(
-                    Extension.subjectKeyIdentifier,
-                    false,
-                    ids.createSubjectKeyIdentifier(keys.getPublic()));
+                    Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(keys.getPublic()));
             builder.addExtension(
-                    Extension.authorityKeyIdentifier,
-                    false,
-                    ids.createAuthorityKeyIdentifier(signer.getPublic()));
+                    Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(signer.getPublic()));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(isCa));
             builder.addExtension(
                     Extension.keyUsage,
                     true,
-                    new KeyUsage(
-                            isCa
-                                    ? KeyUsage.keyCertSign | KeyUsage.cRLSign
-                                    : KeyUsage.digitalSignature));
+                    new KeyUsage(isCa ? KeyUsage.keyCertSign | KeyUsage.cRLSign : KeyUsage.digitalSignature));
             if (!isCa) {
                 addUsages(builder, request.hosts());
             }
             return new CertifiedKey(
-                    List.of(
-                            new JcaX509CertificateConverter()
-                                    .getCertificate(builder.build(contentSigner()))),
+                    List.of(new JcaX509CertificateConverter().getCertificate(builder.build(contentSigner()))),
                     keys.getPrivate());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new IllegalStateException("cannot issue a certificate for " + request, e);
@@ -153,28 +139,21 @@ public final class CertificateIssuer {
     /**
      * A server also needs clientAuth: it calls its peers, and etcd's gateway calls its own port.
      */
-    private static void addUsages(X509v3CertificateBuilder builder, List<String> hosts)
-            throws IOException {
+    private static void addUsages(X509v3CertificateBuilder builder, List<String> hosts) throws IOException {
         var uses = new ArrayList<>(List.of(KeyPurposeId.id_kp_clientAuth));
         if (!hosts.isEmpty()) {
             uses.add(KeyPurposeId.id_kp_serverAuth);
             builder.addExtension(
                     Extension.subjectAlternativeName,
                     false,
-                    new GeneralNames(
-                            hosts.stream()
-                                    .map(CertificateIssuer::host)
-                                    .toArray(GeneralName[]::new)));
+                    new GeneralNames(hosts.stream().map(CertificateIssuer::host).toArray(GeneralName[]::new)));
         }
         builder.addExtension(
-                Extension.extendedKeyUsage,
-                false,
-                new ExtendedKeyUsage(uses.toArray(KeyPurposeId[]::new)));
+                Extension.extendedKeyUsage, false, new ExtendedKeyUsage(uses.toArray(KeyPurposeId[]::new)));
     }
 
     private static GeneralName host(String host) {
-        return new GeneralName(
-                IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
+        return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
 
     /** A PEM-encoded CRL that revokes these serial numbers. */

@@ -20,8 +20,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         var pair = new CertifiedKey(Pem.certificates(certificate), Pem.privateKey(key));
         if (!pair.verifies(pair.testSignature(key))) {
             throw new TlsFileException(
-                    "tls: private key does not match public key: %s is not the key of %s"
-                            .formatted(key, certificate));
+                    "tls: private key does not match public key: %s is not the key of %s".formatted(key, certificate));
         }
         return pair;
     }
@@ -64,10 +63,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
             return signature.sign();
         } catch (GeneralSecurityException e) {
             throw new TlsFileException(
-                    "tls: unsupported key in "
-                            + keyFile
-                            + ": use RSA, Ed25519, P-256, P-384 or P-521",
-                    e);
+                    "tls: unsupported key in " + keyFile + ": use RSA, Ed25519, P-256, P-384 or P-521", e);
         }
     }
 

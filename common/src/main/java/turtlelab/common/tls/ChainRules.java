@@ -46,24 +46,23 @@ final class ChainRules {
         for (var certificate : path) {
             checkDates(certificate);
             checkUsage(certificate, role);
-            if (certificate.hasUnsupportedCriticalExtension()
-                    || NameConstraintCheck.isUnsupported(certificate)) {
+            if (certificate.hasUnsupportedCriticalExtension() || NameConstraintCheck.isUnsupported(certificate)) {
                 throw refused(certificate, "x509: unhandled critical extension");
             }
         }
         for (int i = 1; i < path.size(); i++) {
             checkAlgorithm(path.get(i - 1), allowsAlgorithm);
-            boolean isRootWithoutExtensions = i == path.size() - 1 && path.get(i).getVersion() < 3;
+            boolean isRootWithoutExtensions =
+                    i == path.size() - 1 && path.get(i).getVersion() < 3;
             if (!isRootWithoutExtensions) {
                 checkIssuer(path.get(i), i - 1);
             }
             var issuer = path.get(i);
-            if (!path.subList(0, i).stream()
-                    .allMatch(it -> NameConstraintCheck.permits(issuer, it))) {
+            if (!path.subList(0, i).stream().allMatch(it -> NameConstraintCheck.permits(issuer, it))) {
                 throw refused(
                         path.get(i),
                         "x509: a root or intermediate certificate is not authorized to sign for"
-                            + " this name; its nameConstraints must permit every subjectAltName");
+                                + " this name; its nameConstraints must permit every subjectAltName");
             }
         }
     }
@@ -75,8 +74,7 @@ final class ChainRules {
         }
     }
 
-    private static void checkUsage(X509Certificate certificate, Role role)
-            throws CertificateException {
+    private static void checkUsage(X509Certificate certificate, Role role) throws CertificateException {
         if (certificate.getExtensionValue(EXTENDED_KEY_USAGE) == null) {
             return;
         }
@@ -94,17 +92,14 @@ final class ChainRules {
             throws GeneralSecurityException {
         var algorithm = algorithmWithDigest(certificate);
         if (!SECURE_ALGORITHM.matcher(algorithm).matches()) {
-            throw refused(
-                    certificate,
-                    "x509: unsupported or insecure algorithm " + algorithm + "; sign with SHA-256");
+            throw refused(certificate, "x509: unsupported or insecure algorithm " + algorithm + "; sign with SHA-256");
         }
         if (!isAllowed.test(certificate.getSigAlgName())) {
             throw refused(certificate, "x509: Java's TLS settings disable " + algorithm);
         }
     }
 
-    private static String algorithmWithDigest(X509Certificate certificate)
-            throws GeneralSecurityException {
+    private static String algorithmWithDigest(X509Certificate certificate) throws GeneralSecurityException {
         var name = certificate.getSigAlgName();
         if (!name.equals("RSASSA-PSS")) {
             return name;
@@ -112,16 +107,13 @@ final class ChainRules {
         try {
             var parameters = AlgorithmParameters.getInstance(name);
             parameters.init(certificate.getSigAlgParams());
-            return parameters.getParameterSpec(PSSParameterSpec.class).getDigestAlgorithm()
-                    + "with"
-                    + name;
+            return parameters.getParameterSpec(PSSParameterSpec.class).getDigestAlgorithm() + "with" + name;
         } catch (IOException e) {
             throw new CertificateException("malformed PSS parameters", e);
         }
     }
 
-    private static void checkIssuer(X509Certificate issuer, int intermediatesBelow)
-            throws RejectedException {
+    private static void checkIssuer(X509Certificate issuer, int intermediatesBelow) throws RejectedException {
         var usage = issuer.getKeyUsage();
         if (issuer.getBasicConstraints() < 0 || (usage != null && !usage[KEY_CERT_SIGN])) {
             throw refused(

@@ -33,10 +33,7 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
      * @param presented the leaf, then possible intermediates in any order
      * @param allowsAlgorithm whether the connection permits a signature algorithm
      */
-    void verify(
-            List<X509Certificate> presented,
-            ChainRules.Role role,
-            Predicate<String> allowsAlgorithm)
+    void verify(List<X509Certificate> presented, ChainRules.Role role, Predicate<String> allowsAlgorithm)
             throws RejectedException {
         var defects = new ArrayList<RejectedException>();
         for (var path : paths(presented)) {
@@ -53,8 +50,7 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
             }
         }
         throw defects.isEmpty()
-                ? new RejectedException(
-                        "x509: certificate signed by unknown authority; " + unknownAuthorityHint)
+                ? new RejectedException("x509: certificate signed by unknown authority; " + unknownAuthorityHint)
                 : defects.getFirst();
     }
 
@@ -72,8 +68,7 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
             }
             for (var issuer : possibleIssuers(path, presented)) {
                 checks++;
-                if (checks <= MAX_SIGNATURE_CHECKS
-                        && new CertificateInfo(path.getLast()).isSignedBy(issuer)) {
+                if (checks <= MAX_SIGNATURE_CHECKS && new CertificateInfo(path.getLast()).isSignedBy(issuer)) {
                     partial.add(Stream.concat(path.stream(), Stream.of(issuer)).toList());
                 }
             }
@@ -81,8 +76,7 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
         return complete;
     }
 
-    private List<X509Certificate> possibleIssuers(
-            List<X509Certificate> path, List<X509Certificate> presented) {
+    private List<X509Certificate> possibleIssuers(List<X509Certificate> path, List<X509Certificate> presented) {
         var name = path.getLast().getIssuerX500Principal();
         return Stream.concat(roots.stream(), presented.stream())
                 .filter(it -> it.getSubjectX500Principal().equals(name) && !path.contains(it))
@@ -93,8 +87,7 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
     }
 
     /** Link by link: over a whole path, the JDK applies DNS constraints to a user's common name. */
-    private static void validate(X509Certificate certificate, X509Certificate issuer)
-            throws GeneralSecurityException {
+    private static void validate(X509Certificate certificate, X509Certificate issuer) throws GeneralSecurityException {
         // By name and key, because a renewed CA has a new serial number.
         var anchor = new TrustAnchor(issuer.getSubjectX500Principal(), issuer.getPublicKey(), null);
         var parameters = new PKIXParameters(Set.of(anchor));

@@ -27,18 +27,13 @@ final class KeyFormats {
             var fields = ASN1Sequence.getInstance(der);
             return switch (fields.getObjectAt(1)) {
                 case ASN1Integer _ ->
-                        new PrivateKeyInfo(
-                                        new AlgorithmIdentifier(
-                                                PKCSObjectIdentifiers.rsaEncryption,
-                                                DERNull.INSTANCE),
-                                        fields)
-                                .getEncoded();
+                    new PrivateKeyInfo(
+                                    new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
+                                    fields)
+                            .getEncoded();
                 case ASN1OctetString _ -> {
                     var curve = ECPrivateKey.getInstance(fields).getParametersObject();
-                    yield new PrivateKeyInfo(
-                                    new AlgorithmIdentifier(
-                                            X9ObjectIdentifiers.id_ecPublicKey, curve),
-                                    fields)
+                    yield new PrivateKeyInfo(new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve), fields)
                             .getEncoded();
                 }
                 default -> der;
@@ -49,16 +44,13 @@ final class KeyFormats {
     }
 
     static byte[] derivePublicKey(byte[] pkcs8) throws IOException {
-        var publicKey =
-                switch (PrivateKeyFactory.createKey(pkcs8)) {
-                    case RSAPrivateCrtKeyParameters rsa ->
-                            new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
-                    case ECPrivateKeyParameters ec ->
-                            new ECPublicKeyParameters(
-                                    ec.getParameters().getG().multiply(ec.getD()),
-                                    ec.getParameters());
-                    default -> throw new IOException("neither RSA nor EC");
-                };
+        var publicKey = switch (PrivateKeyFactory.createKey(pkcs8)) {
+            case RSAPrivateCrtKeyParameters rsa ->
+                new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
+            case ECPrivateKeyParameters ec ->
+                new ECPublicKeyParameters(ec.getParameters().getG().multiply(ec.getD()), ec.getParameters());
+            default -> throw new IOException("neither RSA nor EC");
+        };
         return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(publicKey).getEncoded();
     }
 }

@@ -20,12 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class NameConstraintCheck {
     private static final String NAME_CONSTRAINTS = "2.5.29.30";
     private static final String SUBJECT_ALT_NAME = "2.5.29.17";
-    private static final Set<Integer> SUPPORTED_TYPES =
-            Set.of(
-                    GeneralName.dNSName,
-                    GeneralName.iPAddress,
-                    GeneralName.rfc822Name,
-                    GeneralName.uniformResourceIdentifier);
+    private static final Set<Integer> SUPPORTED_TYPES = Set.of(
+            GeneralName.dNSName, GeneralName.iPAddress, GeneralName.rfc822Name, GeneralName.uniformResourceIdentifier);
 
     private NameConstraintCheck() {}
 
@@ -67,8 +63,7 @@ final class NameConstraintCheck {
 
     private static boolean permits(NameConstraints constraints, GeneralName name) {
         var permitted = basesOf(constraints.getPermittedSubtrees(), name.getTagNo());
-        return (permitted.isEmpty()
-                        || permitted.stream().anyMatch(it -> NameMatcher.isWithin(name, it)))
+        return (permitted.isEmpty() || permitted.stream().anyMatch(it -> NameMatcher.isWithin(name, it)))
                 && basesOf(constraints.getExcludedSubtrees(), name.getTagNo()).stream()
                         .noneMatch(it -> NameMatcher.overlaps(name, it));
     }

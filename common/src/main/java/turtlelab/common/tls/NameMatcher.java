@@ -20,8 +20,7 @@ final class NameMatcher {
         return switch (name.getTagNo()) {
             case GeneralName.iPAddress -> isInNetwork(octets(name), octets(constraint));
             case GeneralName.rfc822Name -> isMailboxWithin(text(name), text(constraint));
-            case GeneralName.uniformResourceIdentifier ->
-                    isInDomain(hostOf(text(name)), text(constraint));
+            case GeneralName.uniformResourceIdentifier -> isInDomain(hostOf(text(name)), text(constraint));
             default -> isInDomain(text(name), text(constraint));
         };
     }
@@ -55,8 +54,7 @@ final class NameMatcher {
             throw new IllegalArgumentException("not an e-mail address");
         }
         return constraint.contains("@")
-                ? mailbox.equalsIgnoreCase(constraint)
-                        && mailbox.regionMatches(0, constraint, 0, at)
+                ? mailbox.equalsIgnoreCase(constraint) && mailbox.regionMatches(0, constraint, 0, at)
                 : isInDomain(mailbox.substring(at + 1), constraint);
     }
 
@@ -64,10 +62,7 @@ final class NameMatcher {
     private static boolean isInNetwork(byte[] address, byte[] network) {
         return network.length == 2 * address.length
                 && IntStream.range(0, address.length)
-                        .allMatch(
-                                i ->
-                                        ((address[i] ^ network[i]) & network[address.length + i])
-                                                == 0);
+                        .allMatch(i -> ((address[i] ^ network[i]) & network[address.length + i]) == 0);
     }
 
     private static String hostOf(String uri) {

@@ -53,8 +53,7 @@ public final class Pem {
         } catch (NoSuchFileException e) {
             throw new TlsFileException("open " + file + ": no such file or directory", e);
         } catch (AccessDeniedException e) {
-            throw new TlsFileException(
-                    "open " + file + ": permission denied; let this user read it", e);
+            throw new TlsFileException("open " + file + ": permission denied; let this user read it", e);
         } catch (IOException e) {
             throw new TlsFileException("read " + file + ": " + e.getMessage(), e);
         }
@@ -74,19 +73,16 @@ public final class Pem {
         var all = new ArrayList<X509Certificate>();
         try {
             for (var block : blocks(text, "CERTIFICATE")) {
-                all.add(
-                        (X509Certificate)
-                                CertificateFactory.getInstance("X.509")
-                                        .generateCertificate(new ByteArrayInputStream(block)));
+                all.add((X509Certificate)
+                        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(block)));
             }
         } catch (CertificateException | IllegalArgumentException e) {
             throw damaged(file, e);
         }
         if (all.isEmpty()) {
-            throw new TlsFileException(
-                    "tls: failed to find any PEM data in certificate input: "
-                            + file
-                            + " must have a BEGIN CERTIFICATE");
+            throw new TlsFileException("tls: failed to find any PEM data in certificate input: "
+                    + file
+                    + " must have a BEGIN CERTIFICATE");
         }
         return List.copyOf(all);
     }
@@ -96,17 +92,13 @@ public final class Pem {
         var text = text(file);
         if (text.contains("BEGIN ENCRYPTED") || text.contains("4,ENCRYPTED")) {
             throw new TlsFileException(
-                    "tls: the key in "
-                            + file
-                            + " is encrypted: `openssl pkey` writes it without its password");
+                    "tls: the key in " + file + " is encrypted: `openssl pkey` writes it without its password");
         }
         try {
             var der = blocks(text, "(?:[A-Z0-9]+ )?PRIVATE KEY");
             if (der.isEmpty()) {
                 throw new TlsFileException(
-                        "tls: failed to find any PEM data in key input: "
-                                + file
-                                + " must have a BEGIN PRIVATE KEY");
+                        "tls: failed to find any PEM data in key input: " + file + " must have a BEGIN PRIVATE KEY");
             }
             var pkcs8 = new PKCS8EncodedKeySpec(KeyFormats.asPkcs8(der.getFirst()));
             return tryAlgorithms(it -> it.generatePrivate(pkcs8));
@@ -119,9 +111,7 @@ public final class Pem {
     public static PublicKey publicKey(Path file) {
         try {
             var der = blocks(text(file), "PUBLIC KEY");
-            return der.isEmpty()
-                    ? certificates(file).getFirst().getPublicKey()
-                    : decodedPublicKey(der.getFirst());
+            return der.isEmpty() ? certificates(file).getFirst().getPublicKey() : decodedPublicKey(der.getFirst());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw damaged(file, e);
         }
@@ -159,16 +149,12 @@ public final class Pem {
     /** The serial numbers in a PEM or DER CRL. As in etcd, all other fields are ignored. */
     public static Set<BigInteger> revoked(Path file) {
         try {
-            var list =
-                    (X509CRL)
-                            CertificateFactory.getInstance("X.509")
-                                    .generateCRL(new ByteArrayInputStream(bytes(file)));
+            var list = (X509CRL)
+                    CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(bytes(file)));
             var entries = list.getRevokedCertificates();
             return entries == null
                     ? Set.of()
-                    : entries.stream()
-                            .map(X509CRLEntry::getSerialNumber)
-                            .collect(Collectors.toUnmodifiableSet());
+                    : entries.stream().map(X509CRLEntry::getSerialNumber).collect(Collectors.toUnmodifiableSet());
         } catch (GeneralSecurityException e) {
             throw damaged(file, e);
         }
@@ -183,17 +169,13 @@ public final class Pem {
         if (TlsErrors.isEmptySubject(cause)) {
             return new TlsFileException(file + ": " + TlsErrors.EMPTY_SUBJECT, cause);
         }
-        return new TlsFileException(
-                "tls: " + file + " is damaged or of another kind: replace it", cause);
+        return new TlsFileException("tls: " + file + " is damaged or of another kind: replace it", cause);
     }
 
     /** Editors add byte order marks and indentation, so each delimiter first gets its own line. */
     private static List<byte[]> blocks(String text, String label) {
         var blocks = new ArrayList<byte[]>();
-        try (var reader =
-                new PemReader(
-                        new StringReader(
-                                text.replaceAll("-----(BEGIN|END) [^-]+-----", "\n$0\n")))) {
+        try (var reader = new PemReader(new StringReader(text.replaceAll("-----(BEGIN|END) [^-]+-----", "\n$0\n")))) {
             for (var it = reader.readPemObject(); it != null; it = reader.readPemObject()) {
                 if (it.getType().matches(label)) {
                     blocks.add(it.getContent());

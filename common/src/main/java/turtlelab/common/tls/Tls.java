@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Tls {
     /** No certificate, and the system's trusted CAs. */
     public static final Tls NONE =
-            new Tls(
-                    Optional.empty(),
-                    new CaTrustManager(Optional.empty(), false, CaTrustManager.ChainPolicy.NONE));
+            new Tls(Optional.empty(), new CaTrustManager(Optional.empty(), false, CaTrustManager.ChainPolicy.NONE));
 
     private final Optional<CertifiedKey> identity;
     private final CaTrustManager trustManager;

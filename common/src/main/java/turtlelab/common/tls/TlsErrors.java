@@ -23,10 +23,9 @@ public final class TlsErrors {
 
     /** Describes a failure; empty if it is not a TLS error. */
     public static Optional<String> describe(@Nullable Throwable failure) {
-        var causes =
-                Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .toList();
+        var causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
         if (causes.stream().anyMatch(TlsErrors::isEmptySubject)) {
             return Optional.of(EMPTY_SUBJECT);
         }
@@ -42,10 +41,7 @@ public final class TlsErrors {
     }
 
     private static Optional<String> messageOf(Class<?> kind, List<Throwable> causes) {
-        return causes.stream()
-                .filter(kind::isInstance)
-                .findFirst()
-                .map(it -> String.valueOf(it.getMessage()));
+        return causes.stream().filter(kind::isInstance).findFirst().map(it -> String.valueOf(it.getMessage()));
     }
 
     private static String translate(String message) {
@@ -55,18 +51,13 @@ public final class TlsErrors {
             return "remote error: tls: "
                     + name
                     + (name.contains("certificate") || name.equals("unknown ca")
-                            ? "; the other side requires a valid certificate from its CA, and logs"
-                                    + " the reason"
+                            ? "; the other side requires a valid certificate from its CA, and logs" + " the reason"
                             : "");
         }
         if (message.contains("Empty client certificate")) {
             return "tls: client didn't provide a certificate; give it one (--cert, --key)";
         }
-        if (Stream.of(
-                        "not an SSL/TLS record",
-                        "nrecognized SSL",
-                        "terminated the handshake",
-                        "closed while SSL")
+        if (Stream.of("not an SSL/TLS record", "nrecognized SSL", "terminated the handshake", "closed while SSL")
                 .anyMatch(message::contains)) {
             return "tls: the handshake is not answered; if that port is plain, use http://";
         }

@@ -15,12 +15,9 @@ public record TlsFiles(String certificate, String key, String caFile) {
     public Optional<CertifiedKey> identity() {
         if (certificate.isEmpty() != key.isEmpty()) {
             throw new TlsFileException(
-                    "KeyFile and CertFile must both be present[key: %s, cert: %s]"
-                            .formatted(key, certificate));
+                    "KeyFile and CertFile must both be present[key: %s, cert: %s]".formatted(key, certificate));
         }
-        return hasIdentity()
-                ? Optional.of(CertifiedKey.read(Path.of(certificate), Path.of(key)))
-                : Optional.empty();
+        return hasIdentity() ? Optional.of(CertifiedKey.read(Path.of(certificate), Path.of(key))) : Optional.empty();
     }
 
     /** Reads the CA file; throws {@link TlsFileException}. */
@@ -31,8 +28,6 @@ public record TlsFiles(String certificate, String key, String caFile) {
 
     /** Reads all files, for a client that verifies servers; throws {@link TlsFileException}. */
     public Tls read() {
-        return equals(NONE)
-                ? Tls.NONE
-                : new Tls(identity(), trustManager(false, CaTrustManager.ChainPolicy.NONE));
+        return equals(NONE) ? Tls.NONE : new Tls(identity(), trustManager(false, CaTrustManager.ChainPolicy.NONE));
     }
 }

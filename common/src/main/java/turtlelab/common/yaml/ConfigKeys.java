@@ -18,33 +18,30 @@ public final class ConfigKeys {
     private static final String PEER_FIELD = "PeerTLSInfo.";
 
     /** If a flag has two paths, etcd 3.4 reads the first. */
-    private static final List<Key> IN_SECTIONS =
-            List.of(
-                    new Key("cert-file", CLIENT + "cert-file"),
-                    new Key("key-file", CLIENT + "key-file"),
-                    new Key("client-cert-auth", CLIENT + "client-cert-auth"),
-                    new Key("trusted-ca-file", CLIENT + "trusted-ca-file"),
-                    new Key("auto-tls", CLIENT + "auto-tls"),
-                    new Key("client-crl-file", CLIENT_FIELD + "CRLFile"),
-                    new Key("client-cert-allowed-hostname", CLIENT_FIELD + "AllowedHostname"),
-                    new Key("client-cert-allowed-hostname", CLIENT + "allowed-hostname"),
-                    new Key("client-cert-file", CLIENT + "client-cert-file"),
-                    new Key("client-key-file", CLIENT + "client-key-file"),
-                    new Key("peer-client-cert-file", PEER + "client-cert-file"),
-                    new Key("peer-client-key-file", PEER + "client-key-file"),
-                    new Key("peer-cert-file", PEER + "cert-file"),
-                    new Key("peer-key-file", PEER + "key-file"),
-                    new Key("peer-client-cert-auth", PEER + "client-cert-auth"),
-                    new Key("peer-trusted-ca-file", PEER + "trusted-ca-file"),
-                    new Key("peer-auto-tls", PEER + "auto-tls"),
-                    new Key("peer-crl-file", PEER_FIELD + "CRLFile"),
-                    new Key("peer-cert-allowed-cn", PEER_FIELD + "AllowedCN"),
-                    new Key("peer-cert-allowed-cn", PEER + "allowed-cn"),
-                    new Key("peer-cert-allowed-hostname", PEER_FIELD + "AllowedHostname"),
-                    new Key("peer-cert-allowed-hostname", PEER + "allowed-hostname"),
-                    new Key(
-                            "experimental-peer-skip-client-san-verification",
-                            PEER_FIELD + "SkipClientSANVerify"));
+    private static final List<Key> IN_SECTIONS = List.of(
+            new Key("cert-file", CLIENT + "cert-file"),
+            new Key("key-file", CLIENT + "key-file"),
+            new Key("client-cert-auth", CLIENT + "client-cert-auth"),
+            new Key("trusted-ca-file", CLIENT + "trusted-ca-file"),
+            new Key("auto-tls", CLIENT + "auto-tls"),
+            new Key("client-crl-file", CLIENT_FIELD + "CRLFile"),
+            new Key("client-cert-allowed-hostname", CLIENT_FIELD + "AllowedHostname"),
+            new Key("client-cert-allowed-hostname", CLIENT + "allowed-hostname"),
+            new Key("client-cert-file", CLIENT + "client-cert-file"),
+            new Key("client-key-file", CLIENT + "client-key-file"),
+            new Key("peer-client-cert-file", PEER + "client-cert-file"),
+            new Key("peer-client-key-file", PEER + "client-key-file"),
+            new Key("peer-cert-file", PEER + "cert-file"),
+            new Key("peer-key-file", PEER + "key-file"),
+            new Key("peer-client-cert-auth", PEER + "client-cert-auth"),
+            new Key("peer-trusted-ca-file", PEER + "trusted-ca-file"),
+            new Key("peer-auto-tls", PEER + "auto-tls"),
+            new Key("peer-crl-file", PEER_FIELD + "CRLFile"),
+            new Key("peer-cert-allowed-cn", PEER_FIELD + "AllowedCN"),
+            new Key("peer-cert-allowed-cn", PEER + "allowed-cn"),
+            new Key("peer-cert-allowed-hostname", PEER_FIELD + "AllowedHostname"),
+            new Key("peer-cert-allowed-hostname", PEER + "allowed-hostname"),
+            new Key("experimental-peer-skip-client-san-verification", PEER_FIELD + "SkipClientSANVerify"));
 
     private static final Set<String> LISTS = Set.of("cipher-suites", "log-output", "log-outputs");
 

@@ -12,8 +12,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 final class YamlSyntaxErrors {
 
     private static final Pattern TAB = Pattern.compile(" *\t.*");
-    private static final Pattern MISSING_SPACE =
-            Pattern.compile("\\s*(?:- +)?[A-Za-z][\\w-]*:[^\\s/].*");
+    private static final Pattern MISSING_SPACE = Pattern.compile("\\s*(?:- +)?[A-Za-z][\\w-]*:[^\\s/].*");
     private static final Pattern INVISIBLE = Pattern.compile(".*[\\p{Cc}\\p{Cs}\\p{Cn}&&[^\t]].*");
     private static final int MAX_EXCERPT = 60;
 
@@ -36,13 +35,11 @@ final class YamlSyntaxErrors {
             return new YamlLineException(begin + 1, quoted(String.valueOf(e.getProblem())));
         }
         if (context.endsWith("flow sequence") || context.endsWith("flow mapping")) {
-            return new YamlLineException(
-                    begin + 1, "a bracket that opens here is not closed, or a comma is missing");
+            return new YamlLineException(begin + 1, "a bracket that opens here is not closed, or a comma is missing");
         }
         int tab = first(TAB, line - 1, line + 1, lines);
         if (tab >= 0) {
-            return new YamlLineException(
-                    tab + 1, "this line is indented with a tab: YAML requires spaces");
+            return new YamlLineException(tab + 1, "this line is indented with a tab: YAML requires spaces");
         }
         int missingSpace = first(MISSING_SPACE, line - 1, line + 1, lines);
         return missingSpace >= 0
@@ -63,8 +60,7 @@ final class YamlSyntaxErrors {
     private static String misplaced(String text) {
         var line = text.strip();
         return "'%s' does not fit the lines above: check indentation, colons and dashes"
-                .formatted(
-                        line.length() > MAX_EXCERPT ? line.substring(0, MAX_EXCERPT) + "…" : line);
+                .formatted(line.length() > MAX_EXCERPT ? line.substring(0, MAX_EXCERPT) + "…" : line);
     }
 
     /** The 0-based index of the first matching line, or -1. */

@@ -71,15 +71,12 @@ public final class YamlTreeReader {
         var value = value("", 0);
         events.getEvent(); // document end
         if (!events.checkEvent(Event.ID.StreamEnd)) {
-            throw new YamlLineException(
-                    nextLine(), "a second document begins here (---), and only one is read");
+            throw new YamlLineException(nextLine(), "a second document begins here (---), and only one is read");
         }
         return switch (value) {
             case ObjectNode root -> new YamlTree(root, lines);
             case JsonNode root when root.isNull() -> new YamlTree(NODES.objectNode(), lines);
-            default ->
-                    throw new YamlLineException(
-                            line, "not of the form KEY: VALUE, with a space after the colon");
+            default -> throw new YamlLineException(line, "not of the form KEY: VALUE, with a space after the colon");
         };
     }
 
@@ -94,13 +91,12 @@ public final class YamlTreeReader {
             throw new YamlLineException(line, "lists and mappings are nested too deeply");
         }
         var event = (NodeEvent) events.getEvent();
-        var value =
-                switch (event) {
-                    case MappingStartEvent _ -> mapping(path, depth);
-                    case SequenceStartEvent _ -> list(path, depth);
-                    case ScalarEvent scalar -> scalar(scalar, line);
-                    default -> alias(event.getAnchor(), line);
-                };
+        var value = switch (event) {
+            case MappingStartEvent _ -> mapping(path, depth);
+            case SequenceStartEvent _ -> list(path, depth);
+            case ScalarEvent scalar -> scalar(scalar, line);
+            default -> alias(event.getAnchor(), line);
+        };
         if (aliases == Aliases.FOLLOWED && event.getAnchor() != null) {
             anchored.put(event.getAnchor(), value);
         }
@@ -110,8 +106,7 @@ public final class YamlTreeReader {
     private JsonNode alias(String anchor, int line) {
         var value = anchored.get(anchor);
         if (value == null) {
-            throw new YamlLineException(
-                    line, "cannot resolve an alias (*NAME) here: write the value itself");
+            throw new YamlLineException(line, "cannot resolve an alias (*NAME) here: write the value itself");
         }
         return value;
     }
@@ -150,18 +145,14 @@ public final class YamlTreeReader {
 
     private JsonNode scalar(ScalarEvent event, int line) {
         var text = text(event, line);
-        return event.isPlain() && NULL_LITERALS.contains(text)
-                ? NODES.nullNode()
-                : NODES.textNode(text);
+        return event.isPlain() && NULL_LITERALS.contains(text) ? NODES.nullNode() : NODES.textNode(text);
     }
 
     private String text(ScalarEvent event, int line) {
         var text = event.isPlain() ? CurlyQuotes.strip(event.getValue()) : event.getValue();
         if (!saved.isReliable(text)) {
             throw new YamlLineException(
-                    line,
-                    "the characters of '%s' are in an unknown encoding: save the file as UTF-8"
-                            .formatted(text));
+                    line, "the characters of '%s' are in an unknown encoding: save the file as UTF-8".formatted(text));
         }
         return text;
     }

@@ -30,9 +30,6 @@ public interface LayeringRules {
 
     @Test
     default void packagesHaveNoCycles() {
-        slices().matching(layers().module() + "(*)..")
-                .should()
-                .beFreeOfCycles()
-                .check(layers().classes());
+        slices().matching(layers().module() + "(*)..").should().beFreeOfCycles().check(layers().classes());
     }
 }

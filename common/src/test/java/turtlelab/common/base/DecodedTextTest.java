@@ -23,18 +23,18 @@ class DecodedTextTest {
     private static final String TEXT = "# für Zoë\nname: Zoë\n";
     private static final String MARKED = "\uFEFF" + TEXT;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void unicodeReadsAlikeInEachOfItsForms() {
-        var forms =
-                List.of(
-                        TEXT.getBytes(UTF_8),
-                        MARKED.getBytes(UTF_8),
-                        MARKED.getBytes(UTF_16LE),
-                        MARKED.getBytes(UTF_16BE),
-                        TEXT.getBytes(UTF_16LE),
-                        TEXT.getBytes(UTF_16BE));
+        var forms = List.of(
+                TEXT.getBytes(UTF_8),
+                MARKED.getBytes(UTF_8),
+                MARKED.getBytes(UTF_16LE),
+                MARKED.getBytes(UTF_16BE),
+                TEXT.getBytes(UTF_16LE),
+                TEXT.getBytes(UTF_16BE));
         for (var form : forms) {
             assertThat(DecodedText.of(form)).contains(new DecodedText(TEXT, true));
         }
@@ -72,20 +72,16 @@ class DecodedTextTest {
     void aNonTextFileIsRejectedWithTheReason() throws IOException {
         var picture = Files.write(folder.resolve("picture"), new byte[] {1, 0, 0, 5, 6, 7});
         assertThatThrownBy(() -> DecodedText.read(picture))
-                .hasMessage(
-                        "cannot read %s: it is not a text file; save it as UTF-8 text", picture);
-        assertThatThrownBy(() -> DecodedText.read(folder))
-                .hasMessage("cannot read %s: it is a folder", folder);
+                .hasMessage("cannot read %s: it is not a text file; save it as UTF-8 text", picture);
+        assertThatThrownBy(() -> DecodedText.read(folder)).hasMessage("cannot read %s: it is a folder", folder);
         assertThatThrownBy(() -> DecodedText.read(folder.resolve("a")))
                 .hasMessage("cannot read %s: it is not there", folder.resolve("a"));
         var endless = Files.write(folder.resolve("log"), new byte[DecodedText.MAX_BYTES + 1]);
-        assertThatThrownBy(() -> DecodedText.read(endless))
-                .hasMessageContaining("longer than 1 MiB");
+        assertThatThrownBy(() -> DecodedText.read(endless)).hasMessageContaining("longer than 1 MiB");
     }
 
     @Test
     void aPermissionErrorIsReportedClearly() {
-        assertThat(IoErrors.describe(new AccessDeniedException("/a")))
-                .isEqualTo("permission denied");
+        assertThat(IoErrors.describe(new AccessDeniedException("/a"))).isEqualTo("permission denied");
     }
 }

@@ -41,15 +41,12 @@ class EnvFileParserTest {
         var text = "# a\n\n  # b\n\u00A0\nKEY=\nB= # nothing\nC=\"say \\\"hi\\\"\"\n";
         assertThat(parse(known(text)))
                 .containsExactly(
-                        new Assignment("KEY", "", 5),
-                        new Assignment("B", "", 6),
-                        new Assignment("C", "say \"hi\"", 7));
+                        new Assignment("KEY", "", 5), new Assignment("B", "", 6), new Assignment("C", "say \"hi\"", 7));
     }
 
     @Test
     void anApostropheWithinAValueStays() throws EnvFileParser.SyntaxException {
-        assertThat(parse(known("DIR=/home/o’brien")))
-                .containsExactly(new Assignment("DIR", "/home/o’brien", 1));
+        assertThat(parse(known("DIR=/home/o’brien"))).containsExactly(new Assignment("DIR", "/home/o’brien", 1));
     }
 
     @ParameterizedTest
@@ -57,7 +54,8 @@ class EnvFileParserTest {
     void malformedInputIsRejectedWithItsLine(String line) {
         assertThatThrownBy(() -> parse(known("A=b\n" + line)))
                 .isInstanceOfSatisfying(
-                        EnvFileParser.SyntaxException.class, e -> assertThat(e.line()).isEqualTo(2))
+                        EnvFileParser.SyntaxException.class,
+                        e -> assertThat(e.line()).isEqualTo(2))
                 .hasMessage("not of the form KEY=\"value\"");
     }
 
@@ -65,15 +63,13 @@ class EnvFileParserTest {
     void anUnknownEncodingIsAllowedOnlyInComments() throws EnvFileParser.SyntaxException {
         assertThat(parse(new DecodedText("# Zoë\nA=“b” # für Zoë", false)))
                 .containsExactly(new Assignment("A", "b", 2));
-        assertThatThrownBy(() -> parse(new DecodedText("A=Zoë", false)))
-                .hasMessageContaining("save the file as UTF-8");
+        assertThatThrownBy(() -> parse(new DecodedText("A=Zoë", false))).hasMessageContaining("save the file as UTF-8");
     }
 
     @Test
     void aLongValueIsReadToo() throws EnvFileParser.SyntaxException {
         var value = "a".repeat(200_000);
-        assertThat(parse(known("A=\"" + value + "\"")))
-                .containsExactly(new Assignment("A", value, 1));
+        assertThat(parse(known("A=\"" + value + "\""))).containsExactly(new Assignment("A", value, 1));
     }
 
     private static DecodedText known(String text) {

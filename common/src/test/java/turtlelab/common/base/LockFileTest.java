@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LockFileTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private static boolean isFree(Path file) throws Exception {
         var lock = LockFile.tryAcquire(file, Duration.ZERO, Clock.SYSTEM);
@@ -44,8 +45,7 @@ class LockFileTest {
         var file = folder.resolve("a");
         try (var _ = LockFile.acquire(file)) {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> LockFile.acquire(file))
-                    .isInstanceOf(InterruptedIOException.class);
+            assertThatThrownBy(() -> LockFile.acquire(file)).isInstanceOf(InterruptedIOException.class);
             assertThat(Thread.interrupted()).isTrue();
         }
     }

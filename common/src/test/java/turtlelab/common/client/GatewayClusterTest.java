@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests of failover between client URLs. */
 class GatewayClusterTest {
-    private static final String LEARNER =
-            "{\"error\":\"etcdserver: rpc not supported for learner\",\"code\":14}";
+    private static final String LEARNER = "{\"error\":\"etcdserver: rpc not supported for learner\",\"code\":14}";
     private static final String CHANGED = "{\"members\":[{\"ID\":\"7\",\"name\":\"n7\"}]}";
 
     private final List<HttpServer> servers = new ArrayList<>();
@@ -59,13 +58,11 @@ class GatewayClusterTest {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var server = HttpServer.create(loopback, 0);
         var bytes = body.getBytes(StandardCharsets.UTF_8);
-        server.createContext(
-                "/",
-                exchange -> {
-                    exchange.sendResponseHeaders(status, bytes.length);
-                    exchange.getResponseBody().write(bytes);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status, bytes.length);
+            exchange.getResponseBody().write(bytes);
+            exchange.close();
+        });
         server.start();
         servers.add(server);
         return "http://127.0.0.1:" + server.getAddress().getPort();

@@ -37,14 +37,12 @@ class MemberChangeDeliveryTest {
     @Test
     void aChangeWithoutCredentialsFailsWithTheServersMessage() throws IOException {
         var text = "{\"message\":\"etcdserver: invalid auth token\"}".getBytes(UTF_8);
-        var cluster =
-                cluster(
-                        exchange -> {
-                            try (exchange) {
-                                exchange.sendResponseHeaders(401, text.length);
-                                exchange.getResponseBody().write(text);
-                            }
-                        });
+        var cluster = cluster(exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(401, text.length);
+                exchange.getResponseBody().write(text);
+            }
+        });
         assertThatThrownBy(() -> cluster.remove(7))
                 .isInstanceOf(GatewayException.class)
                 .hasMessage("etcdserver: invalid auth token");
@@ -52,13 +50,11 @@ class MemberChangeDeliveryTest {
 
     private GatewayCluster cluster(HttpHandler handler) throws IOException {
         member = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        member.createContext(
-                "/",
-                exchange -> {
-                    exchange.getRequestBody().readAllBytes();
-                    calls.incrementAndGet();
-                    handler.handle(exchange);
-                });
+        member.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            calls.incrementAndGet();
+            handler.handle(exchange);
+        });
         member.start();
         var url = "http://127.0.0.1:" + member.getAddress().getPort();
         return new GatewayCluster(List.of(url), Duration.ofSeconds(20));

@@ -30,9 +30,7 @@ class MembershipChangerTest {
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/v3/cluster/member/list",
-                it -> respond(it, 200, "{\"members\":[" + member.get() + "]}"));
+        server.createContext("/v3/cluster/member/list", it -> respond(it, 200, "{\"members\":[" + member.get() + "]}"));
         server.start();
     }
 
@@ -48,16 +46,14 @@ class MembershipChangerTest {
 
     private void loseResponse(String change, String before, String after) {
         member.set(before);
-        server.createContext(
-                "/v3/cluster/member/" + change,
-                exchange -> {
-                    if (changes.getAndIncrement() == 0) {
-                        member.set(after);
-                        exchange.close();
-                    } else {
-                        respond(exchange, 400, "{\"message\":\"etcdserver: refused\"}");
-                    }
-                });
+        server.createContext("/v3/cluster/member/" + change, exchange -> {
+            if (changes.getAndIncrement() == 0) {
+                member.set(after);
+                exchange.close();
+            } else {
+                respond(exchange, 400, "{\"message\":\"etcdserver: refused\"}");
+            }
+        });
     }
 
     private static void respond(HttpExchange exchange, int status, String body) throws IOException {

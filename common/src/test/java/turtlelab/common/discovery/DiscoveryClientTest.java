@@ -13,17 +13,14 @@ class DiscoveryClientTest {
     private final RecordingClock clock = new RecordingClock();
 
     private RegistrationResult register() throws InterruptedException {
-        return new DiscoveryClient(registry, "http://d/t", clock, 20)
-                .register("a", "one=http://1:1");
+        return new DiscoveryClient(registry, "http://d/t", clock, 20).register("a", "one=http://1:1");
     }
 
     @Test
     void theInitialMembersAreTheFirstToRegister() throws InterruptedException {
         registry.with("b", "two=http://2:1").addedLater("c", "three=http://3:1");
         assertThat(register())
-                .isEqualTo(
-                        new RegistrationResult.Complete(
-                                "two=http://2:1,one=http://1:1,three=http://3:1"));
+                .isEqualTo(new RegistrationResult.Complete("two=http://2:1,one=http://1:1,three=http://3:1"));
     }
 
     @Test
@@ -48,14 +45,11 @@ class DiscoveryClientTest {
     @Test
     void aTokenWithoutASizeIsUnusable() throws InterruptedException {
         registry.size = Optional.empty();
-        assertThat(register())
-                .isEqualTo(new RegistrationResult.Unusable("discovery: size key not found"));
+        assertThat(register()).isEqualTo(new RegistrationResult.Unusable("discovery: size key not found"));
         registry.size = Optional.of("three");
-        assertThat(register())
-                .isEqualTo(new RegistrationResult.Unusable("discovery: size key is bad"));
+        assertThat(register()).isEqualTo(new RegistrationResult.Unusable("discovery: size key is bad"));
         registry.size = Optional.of("0");
-        assertThat(register())
-                .isEqualTo(new RegistrationResult.Unusable("discovery: size key is bad"));
+        assertThat(register()).isEqualTo(new RegistrationResult.Unusable("discovery: size key is bad"));
     }
 
     @Test
@@ -70,7 +64,6 @@ class DiscoveryClientTest {
     @Test
     void retriesCanBeLimited() throws InterruptedException {
         registry.failures = 100;
-        assertThat(register())
-                .isEqualTo(new RegistrationResult.Unusable("discovery: too many retries"));
+        assertThat(register()).isEqualTo(new RegistrationResult.Unusable("discovery: too many retries"));
     }
 }

@@ -28,22 +28,20 @@ class SimpleHttpTest {
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    clientPorts.add(exchange.getRemoteAddress().getPort());
-                    var body = exchange.getRequestBody().readAllBytes();
-                    var path = exchange.getRequestURI().getPath();
-                    if (path.equals("/drop")) {
-                        throw new IOException("closes the connection");
-                    }
-                    exchange.sendResponseHeaders(401, 0);
-                    exchange.getResponseBody().write(body);
-                    exchange.getResponseBody().flush();
-                    if (!path.equals("/stream")) {
-                        exchange.close();
-                    }
-                });
+        server.createContext("/", exchange -> {
+            clientPorts.add(exchange.getRemoteAddress().getPort());
+            var body = exchange.getRequestBody().readAllBytes();
+            var path = exchange.getRequestURI().getPath();
+            if (path.equals("/drop")) {
+                throw new IOException("closes the connection");
+            }
+            exchange.sendResponseHeaders(401, 0);
+            exchange.getResponseBody().write(body);
+            exchange.getResponseBody().flush();
+            if (!path.equals("/stream")) {
+                exchange.close();
+            }
+        });
         server.start();
         url = "http://127.0.0.1:" + server.getAddress().getPort();
     }
@@ -64,25 +62,18 @@ class SimpleHttpTest {
 
     @ParameterizedTest
     @CsvSource({"false,2", "true,3"})
-    void onlyARepeatableRequestIsResentAfterAReusedConnectionBreaks(
-            boolean repeatable, int requests) throws IOException {
+    void onlyARepeatableRequestIsResentAfterAReusedConnectionBreaks(boolean repeatable, int requests)
+            throws IOException {
         http.send(Request.get(url));
 
-        assertThatThrownBy(
-                        () ->
-                                http.send(
-                                        Request.postJson(url + "/drop", "{}")
-                                                .repeatable(repeatable)))
+        assertThatThrownBy(() -> http.send(Request.postJson(url + "/drop", "{}").repeatable(repeatable)))
                 .isInstanceOf(IOException.class);
         assertThat(clientPorts).hasSize(requests);
     }
 
     @Test
     void anOversizedResponseIsAnErrorAndNotTruncated() {
-        assertThatThrownBy(
-                        () ->
-                                SimpleHttp.send(
-                                        Request.postJson(url, "x".repeat(5 << 20)), http.timeout()))
+        assertThatThrownBy(() -> SimpleHttp.send(Request.postJson(url, "x".repeat(5 << 20)), http.timeout()))
                 .hasMessage("the response is larger than 4 MiB");
     }
 

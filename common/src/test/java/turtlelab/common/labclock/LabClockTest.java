@@ -36,23 +36,18 @@ class LabClockTest {
     @Test
     void timeRunsAtEachSpeedAndNeverJumpsBetweenThem() {
         assertThat(labMillisIn(Duration.ofSeconds(1))).isEqualTo(1000);
-        for (var clockSpeed :
-                List.of(ClockSpeed.TENTH, ClockSpeed.HAND, ClockSpeed.HUNDREDTH, ClockSpeed.FULL)) {
+        for (var clockSpeed : List.of(ClockSpeed.TENTH, ClockSpeed.HAND, ClockSpeed.HUNDREDTH, ClockSpeed.FULL)) {
             long before = node.nanos();
             warden.set(clockSpeed, Duration.ZERO);
             assertThat(node.nanos()).isEqualTo(before);
-            assertThat(node.speed())
-                    .isEqualTo(clockSpeed)
-                    .isEqualTo(LabClock.speedIn(file, machine));
-            assertThat(labMillisIn(Duration.ofSeconds(1)))
-                    .isEqualTo(Math.round(1000 * clockSpeed.rate()));
+            assertThat(node.speed()).isEqualTo(clockSpeed).isEqualTo(LabClock.speedIn(file, machine));
+            assertThat(labMillisIn(Duration.ofSeconds(1))).isEqualTo(Math.round(1000 * clockSpeed.rate()));
         }
     }
 
     @Test
     void aNodeThatWasPausedOrStartsLaterHasTheTimeOfTheOthers() throws IOException {
-        for (var clockSpeed :
-                List.of(ClockSpeed.TENTH, ClockSpeed.FULL, ClockSpeed.HUNDREDTH, ClockSpeed.HAND)) {
+        for (var clockSpeed : List.of(ClockSpeed.TENTH, ClockSpeed.FULL, ClockSpeed.HUNDREDTH, ClockSpeed.HAND)) {
             warden.set(clockSpeed, Duration.ZERO);
             machine.pause(Duration.ofSeconds(1));
         }
@@ -75,35 +70,31 @@ class LabClockTest {
         assertThat(labMillisIn(Duration.ofMinutes(10).minusSeconds(1))).isZero();
         assertThat(node.speed()).isEqualTo(ClockSpeed.HAND);
         assertThat(labMillisIn(Duration.ofSeconds(3))).isEqualTo(2000);
-        assertThat(node.speed())
-                .isEqualTo(ClockSpeed.FULL)
-                .isEqualTo(LabClock.speedIn(file, machine));
+        assertThat(node.speed()).isEqualTo(ClockSpeed.FULL).isEqualTo(LabClock.speedIn(file, machine));
     }
 
     @Test
     void withoutAFileTimeRunsAtFullSpeed() {
-        assertThat(LabClock.speedIn(file.resolveSibling("none"), machine))
-                .isEqualTo(ClockSpeed.FULL);
+        assertThat(LabClock.speedIn(file.resolveSibling("none"), machine)).isEqualTo(ClockSpeed.FULL);
     }
 
     @Test
     void timeIsMonotonicIfTheWriterStallsAfterReadingTheClock() throws IOException {
         var readings = new ArrayList<Long>();
-        var heldUp =
-                new Clock() {
-                    @Override
-                    public long nanos() {
-                        long then = machine.nanos();
-                        machine.pause(Duration.ofSeconds(5));
-                        readings.add(node.nanos());
-                        return then;
-                    }
+        var heldUp = new Clock() {
+            @Override
+            public long nanos() {
+                long then = machine.nanos();
+                machine.pause(Duration.ofSeconds(5));
+                readings.add(node.nanos());
+                return then;
+            }
 
-                    @Override
-                    public void pause(Duration length) {
-                        machine.pause(length);
-                    }
-                };
+            @Override
+            public void pause(Duration length) {
+                machine.pause(length);
+            }
+        };
         LabClock.open(file, heldUp).set(ClockSpeed.HAND, Duration.ZERO);
         readings.add(node.nanos());
         readings.add(warden.nanos());
@@ -114,15 +105,11 @@ class LabClockTest {
     void timeIsMonotonicUnderConstantSpeedChanges() throws IOException {
         var setter = LabClock.open(file, Clock.SYSTEM);
         var reader = LabClock.open(file, Clock.SYSTEM);
-        var changes =
-                CompletableFuture.runAsync(
-                        () -> {
-                            for (int i = 0; i < 100_000; i++) {
-                                setter.set(
-                                        i % 2 == 0 ? ClockSpeed.HAND : ClockSpeed.FULL,
-                                        Duration.ZERO);
-                            }
-                        });
+        var changes = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 100_000; i++) {
+                setter.set(i % 2 == 0 ? ClockSpeed.HAND : ClockSpeed.FULL, Duration.ZERO);
+            }
+        });
         long worst = 0;
         for (long before = reader.nanos(); !changes.isDone(); ) {
             long now = reader.nanos();
@@ -140,9 +127,7 @@ class LabClockTest {
         warden.set(ClockSpeed.HAND, Duration.ZERO);
 
         assertThat(labMillisIn(Duration.ofDays(2))).isZero();
-        assertThat(node.speed())
-                .isEqualTo(ClockSpeed.HAND)
-                .isEqualTo(LabClock.speedIn(file, machine));
+        assertThat(node.speed()).isEqualTo(ClockSpeed.HAND).isEqualTo(LabClock.speedIn(file, machine));
         warden.set(ClockSpeed.FULL, Duration.ZERO);
         assertThat(labMillisIn(Duration.ofSeconds(1))).isEqualTo(1000);
     }

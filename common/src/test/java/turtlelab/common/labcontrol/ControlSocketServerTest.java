@@ -15,24 +15,25 @@ import turtlelab.common.base.TestTimeouts;
 
 class ControlSocketServerTest {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @Test
     void anOpenConnectionBlocksNoOtherAndItsHandlerClosesWithIt() throws Exception {
         var socket = new LabSocket(folder);
         var left = new Semaphore(0);
-        var echo =
-                new ControlSocketServer.Handler() {
-                    @Override
-                    public String handle(String question) {
-                        return question.repeat(100_000);
-                    }
+        var echo = new ControlSocketServer.Handler() {
+            @Override
+            public String handle(String question) {
+                return question.repeat(100_000);
+            }
 
-                    @Override
-                    public void close() {
-                        left.release();
-                    }
-                };
+            @Override
+            public void close() {
+                left.release();
+            }
+        };
         try (var server = socket.listen();
                 var first = socket.connect();
                 var second = socket.connect()) {
@@ -41,8 +42,7 @@ class ControlSocketServerTest {
                 caller.send("ä!");
                 assertThat(caller.receive(TIMEOUT)).isEqualTo("ä!".repeat(100_000));
             }
-            assertThatThrownBy(() -> first.receive(Duration.ofMillis(1)))
-                    .isInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(() -> first.receive(Duration.ofMillis(1))).isInstanceOf(SocketTimeoutException.class);
         }
         assertThat(left.tryAcquire(2, TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     }

@@ -41,15 +41,13 @@ class QuorumGuardTest {
                         .isEqualTo(healthy >= (members + 1) / 2 + 1);
                 assertThat(QuorumGuard.remove(now, true).allowed())
                         .as("remove one that is up from %s", now)
-                        .isEqualTo(
-                                healthy >= members / 2 + 1 && healthy - 1 >= (members - 1) / 2 + 1);
+                        .isEqualTo(healthy >= members / 2 + 1 && healthy - 1 >= (members - 1) / 2 + 1);
                 if (down > 0) {
                     assertThat(QuorumGuard.remove(now, false).allowed())
                             .as("remove one that is down from %s", now)
                             .isEqualTo(healthy >= members / 2 + 1);
                 }
-                assertThat(QuorumGuard.addLearner(now, 0).allowed())
-                        .isEqualTo(healthy >= members / 2 + 1);
+                assertThat(QuorumGuard.addLearner(now, 0).allowed()).isEqualTo(healthy >= members / 2 + 1);
             }
         }
     }
@@ -82,8 +80,7 @@ class QuorumGuardTest {
     @ParameterizedTest
     @CsvSource({"3,0,1,true", "3,1,1,false", "5,1,1,true", "5,2,1,false", "5,0,3,false"})
     void itPredictsTheEffectOfAKill(int members, int down, int killed, boolean keepsQuorum) {
-        assertThat(QuorumGuard.lose(Voters.of(members, down), killed).allowed())
-                .isEqualTo(keepsQuorum);
+        assertThat(QuorumGuard.lose(Voters.of(members, down), killed).allowed()).isEqualTo(keepsQuorum);
     }
 
     @ParameterizedTest
@@ -97,22 +94,18 @@ class QuorumGuardTest {
             })
     void aRefusalNamesTheEffectAndAnAlternative(int members, int down, int killed, String better) {
         assertThat(QuorumGuard.lose(Voters.of(members, down), killed))
-                .isInstanceOfSatisfying(
-                        Refused.class,
-                        refused -> {
-                            assertThat(refused.arithmetic()).endsWith(": writes would stop.");
-                            assertThat(refused.fix()).isEqualTo(better);
-                        });
+                .isInstanceOfSatisfying(Refused.class, refused -> {
+                    assertThat(refused.arithmetic()).endsWith(": writes would stop.");
+                    assertThat(refused.fix()).isEqualTo(better);
+                });
     }
 
     @Test
     void theArithmeticIsReported() {
         assertThat(QuorumGuard.addVoter(Voters.of(3, 1)).arithmetic())
-                .isEqualTo(
-                        "3 voters need 2 for a quorum; 2 are healthy. With the newcomer 4 voters"
-                                + " need 3; if it never starts 2 are healthy.");
-        assertThat(new Voters(2, 1, 2))
-                .hasToString("3 voters (1 never started) need 2 for a quorum; 2 are healthy");
+                .isEqualTo("3 voters need 2 for a quorum; 2 are healthy. With the newcomer 4 voters"
+                        + " need 3; if it never starts 2 are healthy.");
+        assertThat(new Voters(2, 1, 2)).hasToString("3 voters (1 never started) need 2 for a quorum; 2 are healthy");
     }
 
     @Test

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AtomicFileTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void theContentIsReplacedAndNoTemporaryFileRemains() {
@@ -28,15 +29,13 @@ class AtomicFileTest {
         var file = Files.writeString(folder.resolve("key"), "open");
         AtomicFile.writePrivately(file, "secret");
         assertThat(file).hasContent("secret");
-        assertThat(Files.getPosixFilePermissions(file))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
     void aWriteThatFailsLeavesNoHalfFile() throws IOException {
         var occupied = Files.createDirectories(folder.resolve("note/inner")).getParent();
-        assertThatThrownBy(() -> AtomicFile.write(occupied, "text"))
-                .isInstanceOf(UncheckedIOException.class);
+        assertThatThrownBy(() -> AtomicFile.write(occupied, "text")).isInstanceOf(UncheckedIOException.class);
         assertThat(folder.toFile().list()).containsExactly("note");
     }
 }

@@ -38,8 +38,12 @@ class CaTrustManagerTest {
         ENGINE
     }
 
-    @Parameter ClientType caller;
-    @TempDir Path folder;
+    @Parameter
+    ClientType caller;
+
+    @TempDir
+    Path folder;
+
     private TestCa authority;
 
     @BeforeEach
@@ -85,13 +89,13 @@ class CaTrustManagerTest {
     }
 
     private int call(String host, TlsFiles files) throws Exception {
-        var server =
-                HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), 0), 0);
+        var server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(files.read().context()));
         server.createContext("/", it -> it.sendResponseHeaders(NO_CONTENT, -1));
         server.start();
         try {
-            var url = URI.create("https://%s:%d/".formatted(host, server.getAddress().getPort()));
+            var url = URI.create(
+                    "https://%s:%d/".formatted(host, server.getAddress().getPort()));
             var tls = new TlsFiles("", "", authority.file()).read();
             return caller == ClientType.SOCKET ? bySocket(url, tls) : byEngine(url, tls);
         } finally {
@@ -100,10 +104,7 @@ class CaTrustManagerTest {
     }
 
     private static int bySocket(URI url, Tls tls) throws IOException {
-        return SimpleHttp.send(
-                        SimpleHttp.Request.get(url.toString()),
-                        Duration.ofMillis(TIMEOUT_MILLIS),
-                        tls)
+        return SimpleHttp.send(SimpleHttp.Request.get(url.toString()), Duration.ofMillis(TIMEOUT_MILLIS), tls)
                 .status();
     }
 

@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests with valid and invalid certificate and key files. */
 class CertifiedKeyTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private TestCa authority;
     private TlsFiles files;
 
@@ -43,8 +45,7 @@ class CertifiedKeyTest {
 
     @Test
     void aCommonNameMayContainSpecialCharacters() {
-        assertThat(new CertificateInfo(TestCa.certificate(files)).commonName())
-                .isEqualTo("a,CN=root");
+        assertThat(new CertificateInfo(TestCa.certificate(files)).commonName()).isEqualTo("a,CN=root");
     }
 
     @ParameterizedTest
@@ -64,34 +65,25 @@ class CertifiedKeyTest {
 
     @Test
     void oneFileFromWindowsMayHoldBothAndProse() throws IOException {
-        var both =
-                saved(
-                        ("\ufeffBag Attributes\n"
-                                        + Files.readString(Path.of(files.key()))
-                                        + Files.readString(Path.of(files.certificate())))
-                                .replace("\n", "\r\n"));
+        var both = saved(("\ufeffBag Attributes\n"
+                        + Files.readString(Path.of(files.key()))
+                        + Files.readString(Path.of(files.certificate())))
+                .replace("\n", "\r\n"));
         assertThat(CertifiedKey.read(both, both)).isEqualTo(files.identity().orElseThrow());
     }
 
     @Test
     void aSec1KeyIsReadAfterItsParameters() throws IOException {
-        var secret =
-                ECPrivateKey.getInstance(
-                                PrivateKeyInfo.getInstance(
-                                                Pem.privateKey(Path.of(files.key())).getEncoded())
-                                        .parsePrivateKey())
-                        .getKey();
+        var secret = ECPrivateKey.getInstance(PrivateKeyInfo.getInstance(
+                                Pem.privateKey(Path.of(files.key())).getEncoded())
+                        .parsePrivateKey())
+                .getKey();
         var curve = SECObjectIdentifiers.secp256r1;
-        var key =
-                saved(
-                        Pem.block("EC PARAMETERS", curve.getEncoded())
-                                + Pem.block(
-                                        "EC PRIVATE KEY",
-                                        new ECPrivateKey(256, secret, curve).getEncoded()));
-        assertThat(
-                        CertifiedKey.read(Path.of(files.certificate()), key)
-                                .certificate()
-                                .getPublicKey())
+        var key = saved(Pem.block("EC PARAMETERS", curve.getEncoded())
+                + Pem.block("EC PRIVATE KEY", new ECPrivateKey(256, secret, curve).getEncoded()));
+        assertThat(CertifiedKey.read(Path.of(files.certificate()), key)
+                        .certificate()
+                        .getPublicKey())
                 .isEqualTo(Pem.derivePublicKey(key));
     }
 
@@ -100,13 +92,11 @@ class CertifiedKeyTest {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(1024);
         var pair = generator.generateKeyPair();
-        var key =
-                saved(
-                        Pem.block(
-                                "RSA PRIVATE KEY",
-                                PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded())
-                                        .getPrivateKey()
-                                        .getOctets()));
+        var key = saved(Pem.block(
+                "RSA PRIVATE KEY",
+                PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded())
+                        .getPrivateKey()
+                        .getOctets()));
         assertThat(Pem.derivePublicKey(key)).isEqualTo(pair.getPublic());
     }
 
@@ -135,14 +125,13 @@ class CertifiedKeyTest {
     void corruptionIsReportedClearlyOrIsHarmless() throws IOException {
         var random = new Random(1);
         int refused = 0;
-        Map<Path, Function<Path, ?>> readers =
-                Map.of(
-                        Path.of(files.key()),
-                        Pem::privateKey,
-                        Path.of(files.certificate()),
-                        Pem::certificates,
-                        authority.crlFile(),
-                        Pem::revoked);
+        Map<Path, Function<Path, ?>> readers = Map.of(
+                Path.of(files.key()),
+                Pem::privateKey,
+                Path.of(files.certificate()),
+                Pem::certificates,
+                authority.crlFile(),
+                Pem::revoked);
         for (var reader : readers.entrySet()) {
             for (int i = 0; i < 200; i++) {
                 var text = new StringBuilder(Files.readString(reader.getKey()));
@@ -179,16 +168,16 @@ class CertifiedKeyTest {
 
     @Test
     void aCertificateWithoutASubjectIsReportedWithTheFix() throws Exception {
-        var parts = ASN1Sequence.getInstance(TestCa.certificate(files).getEncoded()).toArray();
+        var parts =
+                ASN1Sequence.getInstance(TestCa.certificate(files).getEncoded()).toArray();
         var fields = ASN1Sequence.getInstance(parts[0]).toArray();
         fields[5] = new DERSequence(); // the subject
         parts[0] = new DERSequence(fields);
         var file = saved(Pem.block("CERTIFICATE", new DERSequence(parts).getEncoded()));
         var failure = catchThrowable(() -> Pem.certificates(file));
         assertThat(failure).hasMessageContainingAll("empty subject", "O=");
-        assertThat(
-                        TlsErrors.describe(new SSLException("Failed to parse", failure.getCause()))
-                                .orElseThrow())
+        assertThat(TlsErrors.describe(new SSLException("Failed to parse", failure.getCause()))
+                        .orElseThrow())
                 .contains("empty subject");
     }
 }

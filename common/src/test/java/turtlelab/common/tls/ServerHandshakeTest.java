@@ -23,7 +23,9 @@ import turtlelab.common.base.TestTimeouts;
 class ServerHandshakeTest {
     private static final String KEY_SCHEME = "ed25519";
     private static final String CA_SCHEME = "ecdsa_secp256r1_sha256";
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @Test
     void theConnectionsSignatureSchemesApplyWhenAnAddressIsCalled() throws Exception {
@@ -37,8 +39,7 @@ class ServerHandshakeTest {
     void hostNamesMayHaveAnUnderscoreOrATrailingDot() throws Exception {
         connect("pond_1", KEY_SCHEME, CA_SCHEME);
         connect("a.pond.test.", KEY_SCHEME, CA_SCHEME);
-        assertThatThrownBy(() -> connect("pond_2", KEY_SCHEME, CA_SCHEME))
-                .hasMessageContaining("not for this host");
+        assertThatThrownBy(() -> connect("pond_2", KEY_SCHEME, CA_SCHEME)).hasMessageContaining("not for this host");
     }
 
     private void connect(String host, String... schemes) throws Exception {
@@ -49,11 +50,7 @@ class ServerHandshakeTest {
         server.start();
         int port = server.getAddress().getPort();
         try (var plain = new Socket(loopback, port);
-                var socket =
-                        (SSLSocket)
-                                tls.context()
-                                        .getSocketFactory()
-                                        .createSocket(plain, host, port, true)) {
+                var socket = (SSLSocket) tls.context().getSocketFactory().createSocket(plain, host, port, true)) {
             var parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             parameters.setSignatureSchemes(schemes);
@@ -67,19 +64,13 @@ class ServerHandshakeTest {
 
     private Tls tls() throws Exception {
         var end = Instant.now().plus(Duration.ofDays(1));
-        var ca =
-                CertificateIssuer.createCa(
-                        new CertificateIssuer.Request("test", "ca", List.of(), end));
+        var ca = CertificateIssuer.createCa(new CertificateIssuer.Request("test", "ca", List.of(), end));
         var file = folder.resolve("ca.pem");
         ca.write(file, folder.resolve("ca.key"));
-        var order =
-                new CertificateIssuer.Request(
-                        "test", "", List.of("127.0.0.1", "pond_1", "*.pond.test"), end);
-        var leaf =
-                new CertificateIssuer(ca)
-                        .issue(order, KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
+        var order = new CertificateIssuer.Request("test", "", List.of("127.0.0.1", "pond_1", "*.pond.test"), end);
+        var leaf = new CertificateIssuer(ca)
+                .issue(order, KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
         return new Tls(
-                Optional.of(leaf),
-                new CaTrustManager(Optional.of(file), false, CaTrustManager.ChainPolicy.NONE));
+                Optional.of(leaf), new CaTrustManager(Optional.of(file), false, CaTrustManager.ChainPolicy.NONE));
     }
 }

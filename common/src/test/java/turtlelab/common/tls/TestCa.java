@@ -46,15 +46,16 @@ public final class TestCa {
     public void revoke(TlsFiles... all) {
         Pem.write(
                 crlFile(),
-                issuer.crl(Stream.of(all).map(it -> certificate(it).getSerialNumber()).toList()));
+                issuer.crl(Stream.of(all)
+                        .map(it -> certificate(it).getSerialNumber())
+                        .toList()));
     }
 
     public static X509Certificate certificate(TlsFiles files) {
         return Pem.certificates(Path.of(files.certificate())).getFirst();
     }
 
-    private static CertificateIssuer.Request request(
-            String name, Duration validity, String... hosts) {
+    private static CertificateIssuer.Request request(String name, Duration validity, String... hosts) {
         return new CertificateIssuer.Request(
                 "test", name, List.of(hosts), Instant.now().plus(validity));
     }

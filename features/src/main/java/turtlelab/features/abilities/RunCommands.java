@@ -63,20 +63,15 @@ public final class RunCommands implements Ability, HasTeardown {
     public void start(String name, String script) {
         if (isProcess(name)) {
             if (named(name).isRunning()) {
-                throw new IllegalStateException(
-                        "%s is running already: use another name".formatted(name));
+                throw new IllegalStateException("%s is running already: use another name".formatted(name));
             }
             named(name).findUnexpectedExit().ifPresent(unexpectedExits::add);
         }
         var live = holder.lab().live();
         var client = holder.lab().clients().nameOf(name, live);
         var endpoints = Waits.get(() -> new ClientEndpoints(live).open(client));
-        var process =
-                new BackgroundProcess(
-                        name,
-                        client,
-                        script,
-                        launch(script, Map.of(ClientVariables.ENDPOINTS, endpoints)));
+        var process = new BackgroundProcess(
+                name, client, script, launch(script, Map.of(ClientVariables.ENDPOINTS, endpoints)));
         background.put(name, process);
         process.requireStarted(START_CHECK);
     }
@@ -121,8 +116,7 @@ public final class RunCommands implements Ability, HasTeardown {
     public List<String> findUnexpectedExits() {
         return Stream.concat(
                         unexpectedExits.stream(),
-                        background.values().stream()
-                                .flatMap(it -> it.findUnexpectedExit().stream()))
+                        background.values().stream().flatMap(it -> it.findUnexpectedExit().stream()))
                 .toList();
     }
 
@@ -135,18 +129,18 @@ public final class RunCommands implements Ability, HasTeardown {
             if (lab.faultsOf(process.client()).isEmpty()) {
                 continue;
             }
-            var advertised =
-                    lab.turtles().stream().map(new ClientEndpoints(lab.live())::upstream).toList();
+            var advertised = lab.turtles().stream()
+                    .map(new ClientEndpoints(lab.live())::upstream)
+                    .toList();
             var direct = ProcSockets.connectedTo(advertised, process.group().pids());
             if (!direct.isEmpty()) {
-                throw new AssertionError(
-                        ("the fault misses the process %s, which is also connected to %s:%d: make"
-                             + " it use only ETCDCTL_ENDPOINTS, without syncing its endpoints from"
-                             + " the member list")
-                                .formatted(
-                                        process.name(),
-                                        direct.getFirst().getHostString(),
-                                        direct.getFirst().getPort()));
+                throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d: make"
+                                + " it use only ETCDCTL_ENDPOINTS, without syncing its endpoints from"
+                                + " the member list")
+                        .formatted(
+                                process.name(),
+                                direct.getFirst().getHostString(),
+                                direct.getFirst().getPort()));
             }
         }
     }
@@ -170,8 +164,7 @@ public final class RunCommands implements Ability, HasTeardown {
         environment.put("FEATURE_DIR", featureFolder.toString());
         environment.putIfAbsent("PYTHONUNBUFFERED", "1"); // else steps would miss its output
         // Last, so that a real etcdctl is preferred.
-        ProgramLocator.launchers()
-                .ifPresent(it -> environment.merge("PATH", it.toString(), (a, b) -> a + ":" + b));
+        ProgramLocator.launchers().ifPresent(it -> environment.merge("PATH", it.toString(), (a, b) -> a + ":" + b));
         return ProcessGroup.start(
                 ShellCommand.of("sh", "-c", script).with(environment).in(session.folder()));
     }

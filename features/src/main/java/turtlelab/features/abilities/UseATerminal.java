@@ -61,10 +61,7 @@ public final class UseATerminal implements Ability, HasTeardown {
         var runningEtcdctl = RunningEtcdctl.inProcess(flags, args);
         return runningEtcdctl
                 .result()
-                .orElseThrow(
-                        () ->
-                                new AssertionError(
-                                        String.join(" ", args) + ": " + runningEtcdctl.output()));
+                .orElseThrow(() -> new AssertionError(String.join(" ", args) + ": " + runningEtcdctl.output()));
     }
 
     /** Makes later commands try this node first. */
@@ -96,21 +93,19 @@ public final class UseATerminal implements Ability, HasTeardown {
         var runningEtcdctl = running.get(task);
         if (runningEtcdctl == null)
             throw new IllegalStateException(
-                    "no earlier step has started this client's "
-                            + task.name().toLowerCase(Locale.ROOT));
+                    "no earlier step has started this client's " + task.name().toLowerCase(Locale.ROOT));
         return runningEtcdctl;
     }
 
     private List<String> connectionFlags() {
-        return connectionFlags(
-                Stream.concat(first.stream(), holder.lab().turtles().stream()).distinct().toList());
+        return connectionFlags(Stream.concat(first.stream(), holder.lab().turtles().stream())
+                .distinct()
+                .toList());
     }
 
     private List<String> connectionFlags(List<NodeSpec> nodes) {
         var live = holder.lab().live();
-        var endpoints =
-                "--endpoints="
-                        + nodes.stream().map(live::endpoint).collect(Collectors.joining(","));
+        var endpoints = "--endpoints=" + nodes.stream().map(live::endpoint).collect(Collectors.joining(","));
         var flags = new ArrayList<>(List.of(endpoints));
         if (live.lab().tls()) {
             var files = live.authority().files(CertSubject.CLIENT_NO_CN);
@@ -118,9 +113,7 @@ public final class UseATerminal implements Ability, HasTeardown {
             flags.add("--cert=" + files.certificate());
             flags.add("--key=" + files.key());
         }
-        api.requests()
-                .login()
-                .ifPresent(it -> flags.add("--user=" + it.user() + ":" + it.password()));
+        api.requests().login().ifPresent(it -> flags.add("--user=" + it.user() + ":" + it.password()));
         return flags;
     }
 

@@ -66,8 +66,7 @@ public final class UseTheApi implements Ability {
     public boolean wasAcknowledged(String key) {
         var outcome = attempts.get(key);
         if (outcome == null) {
-            throw new IllegalStateException(
-                    "this client has sent no put of \"%s\": check its name".formatted(key));
+            throw new IllegalStateException("this client has sent no put of \"%s\": check its name".formatted(key));
         }
         return outcome;
     }
@@ -89,8 +88,7 @@ public final class UseTheApi implements Ability {
     }
 
     public String lastRead() {
-        return lastRead.orElseThrow(
-                () -> new IllegalStateException("this client has sent no read: check its name"));
+        return lastRead.orElseThrow(() -> new IllegalStateException("this client has sent no read: check its name"));
     }
 
     @Override

@@ -49,12 +49,11 @@ public final class Waits {
         check.run();
         var took = Clock.SYSTEM.since(start);
         if (!limit.isZero() && took.compareTo(limit) > 0) {
-            throw new AssertionError(
-                    String.format(
-                            Locale.ROOT,
-                            "it was true only after %.3f s; the limit is %.3f s",
-                            took.toMillis() / 1e3,
-                            limit.toMillis() / 1e3));
+            throw new AssertionError(String.format(
+                    Locale.ROOT,
+                    "it was true only after %.3f s; the limit is %.3f s",
+                    took.toMillis() / 1e3,
+                    limit.toMillis() / 1e3));
         }
     }
 

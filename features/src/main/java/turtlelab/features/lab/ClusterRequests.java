@@ -31,8 +31,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     /** Long enough for an election. */
     public static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
 
-    private static final Pattern DENIED =
-            Pattern.compile("permission denied|authentication (is on|failed)");
+    private static final Pattern DENIED = Pattern.compile("permission denied|authentication (is on|failed)");
 
     /** Whether a failure's reason is a missing permission or a failed login. */
     public static boolean isDenial(String reason) {
@@ -49,23 +48,21 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     }
 
     private NodeClient at(NodeSpec node, Duration timeout) {
-        return new NodeClient(
-                new ClientConfig(
-                        List.of(live.endpoint(live.lab().node(node.name()))),
-                        ClientCredentials.of(live.tls(CertSubject.CLIENT_NO_CN), login),
-                        timeout,
-                        live::route));
+        return new NodeClient(new ClientConfig(
+                List.of(live.endpoint(live.lab().node(node.name()))),
+                ClientCredentials.of(live.tls(CertSubject.CLIENT_NO_CN), login),
+                timeout,
+                live::route));
     }
 
     /** Tries an idempotent request on each node in turn, until it succeeds or is denied. */
     public <T> NodeResult<T> retry(Duration limit, Function<NodeClient, NodeResult<T>> request) {
         var last = new AtomicReference<NodeResult<T>>(new NodeResult.Failure<>("no node"));
-        Predicate<NodeSpec> isSettledBy =
-                node -> {
-                    var result = request.apply(at(node));
-                    last.set(result);
-                    return isSettled(result);
-                };
+        Predicate<NodeSpec> isSettledBy = node -> {
+            var result = request.apply(at(node));
+            last.set(result);
+            return isSettled(result);
+        };
         var _ = Waits.until(limit, () -> live.lab().nodes().stream().anyMatch(isSettledBy));
         return Objects.requireNonNull(last.get());
     }
@@ -76,33 +73,23 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
      */
     public <T> NodeResult<T> race(Duration limit, Function<NodeClient, NodeResult<T>> request) {
         var last = new AtomicReference<NodeResult<T>>();
-        var _ =
-                Waits.until(
-                        limit,
-                        () -> {
-                            var result = Waits.get(() -> raceOnce(request));
-                            last.set(result);
-                            return isSettled(result);
-                        });
+        var _ = Waits.until(limit, () -> {
+            var result = Waits.get(() -> raceOnce(request));
+            last.set(result);
+            return isSettled(result);
+        });
         return Objects.requireNonNull(last.get());
     }
 
-    private <T> NodeResult<T> raceOnce(Function<NodeClient, NodeResult<T>> request)
-            throws InterruptedException {
+    private <T> NodeResult<T> raceOnce(Function<NodeClient, NodeResult<T>> request) throws InterruptedException {
         var nodes = live.lab().nodes();
         var results = new ArrayBlockingQueue<NodeResult<T>>(nodes.size());
         nodes.stream()
                 .map(this::at)
-                .forEach(
-                        it ->
-                                Thread.ofVirtual()
-                                        .name("request")
-                                        .start(() -> results.add(request.apply(it))));
+                .forEach(it -> Thread.ofVirtual().name("request").start(() -> results.add(request.apply(it))));
         NodeResult<T> result = new NodeResult.Failure<>("no response");
         for (int i = 0; i < nodes.size() && !isSettled(result); i++) {
-            result =
-                    Objects.requireNonNullElse(
-                            results.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), result);
+            result = Objects.requireNonNullElse(results.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), result);
         }
         return result;
     }
@@ -147,7 +134,8 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
 
     /** The number of keys with this prefix. */
     public long count(String prefix) {
-        return call(it -> it.keys().read(RangeQuery.ofPrefix(prefix).countOnly())).count();
+        return call(it -> it.keys().read(RangeQuery.ofPrefix(prefix).countOnly()))
+                .count();
     }
 
     /** The store's current revision. */
@@ -159,8 +147,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     public static <T> T expect(NodeResult<T> result) {
         return switch (result) {
             case NodeResult.Success<T>(var value) -> value;
-            case NodeResult.Failure<T>(var why) ->
-                    throw new AssertionError("the request failed: " + why);
+            case NodeResult.Failure<T>(var why) -> throw new AssertionError("the request failed: " + why);
         };
     }
 }

@@ -21,19 +21,19 @@ final class KeyBackup {
     /** Reads without a quorum, since a scenario may write while there is none. */
     void save(String key) {
         var query = RangeQuery.of(key).at(revision).serializable();
-        saved.computeIfAbsent(key, _ -> cluster.call(it -> it.keys().read(query)).first());
+        saved.computeIfAbsent(
+                key, _ -> cluster.call(it -> it.keys().read(query)).first());
     }
 
     /** Puts the values back, and deletes the keys that are new. Safe to repeat. */
     void restore() {
-        saved.forEach(
-                (key, before) -> {
-                    if (before.isEmpty() || hasExpired(before.get().lease())) {
-                        cluster.update(it -> it.keys().delete(key));
-                    } else {
-                        cluster.update(it -> it.keys().put(before.get()));
-                    }
-                });
+        saved.forEach((key, before) -> {
+            if (before.isEmpty() || hasExpired(before.get().lease())) {
+                cluster.update(it -> it.keys().delete(key));
+            } else {
+                cluster.update(it -> it.keys().put(before.get()));
+            }
+        });
         saved.clear();
     }
 

@@ -79,8 +79,7 @@ public final class MembershipEditor {
     }
 
     private interface Change {
-        void apply(MembershipChanger changer)
-                throws IOException, GatewayException, InterruptedException;
+        void apply(MembershipChanger changer) throws IOException, GatewayException, InterruptedException;
     }
 
     private void change(String event, Change change) throws InterruptedException {
@@ -99,10 +98,9 @@ public final class MembershipEditor {
         if (!Waits.until(ClusterRequests.TIMEOUT, () -> has(lab.members(), url))) { // lists may lag
             throw new AssertionError(turtle.name() + " is not a member: add it first");
         }
-        var cluster =
-                lab.members().stream()
-                        .map(member -> member.entry(turtle.name()))
-                        .collect(Collectors.joining(","));
+        var cluster = lab.members().stream()
+                .map(member -> member.entry(turtle.name()))
+                .collect(Collectors.joining(","));
         if (!lab.turtles().contains(turtle)) {
             lab.site().prepareNewNode(turtle);
         }

@@ -20,22 +20,12 @@ import turtlelab.labctl.provider.CliSession;
  * @param tested collects the descriptions of the labs that were used
  */
 public record RunSettings(
-        Lab lab,
-        IntFunction<LabSite> sites,
-        Path evidence,
-        CliSession session,
-        boolean strict,
-        Set<String> tested) {
+        Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict, Set<String> tested) {
 
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
 
     /** The settings of a run that has used no lab yet. */
-    public RunSettings(
-            Lab lab,
-            IntFunction<LabSite> sites,
-            Path evidence,
-            CliSession session,
-            boolean strict) {
+    public RunSettings(Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
         this(lab, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
     }
 

@@ -13,9 +13,7 @@ public record RunningSite(LiveLab live) implements LabSite {
      */
     public LabSite withNodes(int count) {
         int actual = live.lab().nodes().size();
-        Skip.unless(
-                count == actual,
-                "needs a lab of %d, and the running lab has %d".formatted(count, actual));
+        Skip.unless(count == actual, "needs a lab of %d, and the running lab has %d".formatted(count, actual));
         return this;
     }
 
@@ -26,9 +24,8 @@ public record RunningSite(LiveLab live) implements LabSite {
         status.requireOneCluster();
         for (var report : status.reports()) {
             if (!report.isHealthy()) {
-                throw LabException.unhealthy(
-                        "%s of the running lab is not healthy (%s): see `labctl status`"
-                                .formatted(report.node().name(), report.reason()));
+                throw LabException.unhealthy("%s of the running lab is not healthy (%s): see `labctl status`"
+                        .formatted(report.node().name(), report.reason()));
             }
         }
     }

@@ -20,14 +20,13 @@ public final class ScenarioClients {
         var taken = endpoints.names();
         return byProcess.computeIfAbsent(
                 process,
-                _ ->
-                        Stream.concat(
-                                        Stream.of(process.toLowerCase(Locale.ROOT)),
-                                        IntStream.rangeClosed(1, 2 * ClientEndpoints.MAX_CLIENTS)
-                                                .mapToObj(it -> "process-" + it))
-                                .filter(it -> endpoints.isValidName(it) && !taken.contains(it))
-                                .findFirst()
-                                .orElseThrow());
+                _ -> Stream.concat(
+                                Stream.of(process.toLowerCase(Locale.ROOT)),
+                                IntStream.rangeClosed(1, 2 * ClientEndpoints.MAX_CLIENTS)
+                                        .mapToObj(it -> "process-" + it))
+                        .filter(it -> endpoints.isValidName(it) && !taken.contains(it))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     void closeAll(LiveLab lab) throws InterruptedException {

@@ -92,9 +92,7 @@ public final class ScenarioLab {
     /** The variables that connect a program to the lab. */
     public Map<String, String> variables() {
         var variables = ClientVariables.of(live);
-        operator()
-                .login()
-                .ifPresent(it -> variables.put("ETCDCTL_USER", it.user() + ":" + it.password()));
+        operator().login().ifPresent(it -> variables.put("ETCDCTL_USER", it.user() + ":" + it.password()));
         return variables;
     }
 
@@ -122,13 +120,10 @@ public final class ScenarioLab {
         return known.stream()
                 .filter(it -> it.name().equals(name))
                 .findFirst()
-                .or(
-                        () ->
-                                turtles().stream()
-                                        .filter(it -> isRenamed && known.indexOf(it) == index)
-                                        .findFirst())
-                .orElseGet(
-                        () -> planned.computeIfAbsent(name, _ -> NodeNumbering.named(name, known)));
+                .or(() -> turtles().stream()
+                        .filter(it -> isRenamed && known.indexOf(it) == index)
+                        .findFirst())
+                .orElseGet(() -> planned.computeIfAbsent(name, _ -> NodeNumbering.named(name, known)));
     }
 
     /** The same node, unless the lab has never had it: a misspelt name must not pass as stopped. */
@@ -149,8 +144,7 @@ public final class ScenarioLab {
 
     /** Skips the scenario in the user's lab, where this action could not be undone. */
     public void requireDisposable(String action) {
-        Skip.unless(
-                site.isDisposable(), "%s in the running lab cannot be undone".formatted(action));
+        Skip.unless(site.isDisposable(), "%s in the running lab cannot be undone".formatted(action));
     }
 
     /** The same, and keeps later scenarios from reusing the lab. */
@@ -210,8 +204,7 @@ public final class ScenarioLab {
     /** Heals only these faults. */
     public void heal(List<Fault> faults) throws InterruptedException {
         var ids = faults.stream().map(Fault::id).toList();
-        provider.heal(it -> ids.contains(it.id()))
-                .forEach(it -> timeline.add("healed: " + it.words()));
+        provider.heal(it -> ids.contains(it.id())).forEach(it -> timeline.add("healed: " + it.words()));
     }
 
     /** Heals the faults, and waits until all nodes are healthy. The user's own faults stay. */
@@ -260,8 +253,7 @@ public final class ScenarioLab {
 
     /** The member list from the first node that responds. */
     public List<RemoteMember> members() {
-        return ClusterRequests.expect(
-                operator().retry(ClusterRequests.TIMEOUT, NodeClient::members));
+        return ClusterRequests.expect(operator().retry(ClusterRequests.TIMEOUT, NodeClient::members));
     }
 
     void beginScenario() {

@@ -24,8 +24,7 @@ public final class TemporarySite implements LabSite {
 
     @Override
     public void start() throws InterruptedException {
-        new LabProvider(live(), ProgressReporter.silent(), ScenarioLab.HEALTHY_WITHIN)
-                .create(relay);
+        new LabProvider(live(), ProgressReporter.silent(), ScenarioLab.HEALTHY_WITHIN).create(relay);
     }
 
     @Override

@@ -69,9 +69,8 @@ public final class BackgroundProcess {
         var code = group.await(limit);
         if (code.isPresent() && NOT_STARTED.contains(code.getAsInt())) {
             throw group.outputFrom(0)
-                    .failure(
-                            "the process %s could not start its program (exit code %d)"
-                                    .formatted(name, code.getAsInt()));
+                    .failure("the process %s could not start its program (exit code %d)"
+                            .formatted(name, code.getAsInt()));
         }
     }
 
@@ -82,10 +81,7 @@ public final class BackgroundProcess {
         }
         requireStarted(startup.left());
         return group.await(Duration.ZERO).stream()
-                .mapToObj(
-                        it ->
-                                "the process %s exited with %d, which no step expected"
-                                        .formatted(name, it))
+                .mapToObj(it -> "the process %s exited with %d, which no step expected".formatted(name, it))
                 .findFirst();
     }
 }

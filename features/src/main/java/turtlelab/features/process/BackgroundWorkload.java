@@ -17,29 +17,26 @@ public final class BackgroundWorkload implements AutoCloseable {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(55);
 
     /** The guarantees of the JSON report that together make a history linearizable. */
-    private static final List<String> LINEARIZABILITY =
-            List.of("order", "registers", "answers", "writes");
+    private static final List<String> LINEARIZABILITY = List.of("order", "registers", "answers", "writes");
 
     private final String prefix = "turtle-check/" + UUID.randomUUID() + "/";
     private final ProcessGroup check;
 
     /** Starts it with the variables of a lab, and writes its history to this file. */
     public BackgroundWorkload(Map<String, String> variables, Path history) {
-        var args =
-                List.of(
-                        "check",
-                        "--json",
-                        "--for=1h",
-                        "--prefix=" + prefix,
-                        "--history=" + history,
-                        "--lab=" + variables.get("LAB_DIR"));
+        var args = List.of(
+                "check",
+                "--json",
+                "--for=1h",
+                "--prefix=" + prefix,
+                "--history=" + history,
+                "--lab=" + variables.get("LAB_DIR"));
         check = ProcessGroup.labctl(args, variables);
     }
 
     /** Waits until it has written a key below its prefix. */
     public void awaitStart(Predicate<String> hasKeysUnder) {
-        if (!Waits.until(TIMEOUT, () -> !isRunning() || hasKeysUnder.test(prefix))
-                || !isRunning()) {
+        if (!Waits.until(TIMEOUT, () -> !isRunning() || hasKeysUnder.test(prefix)) || !isRunning()) {
             throw new AssertionError("the workload did not start: " + check.output());
         }
     }

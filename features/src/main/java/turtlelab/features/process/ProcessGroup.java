@@ -106,9 +106,7 @@ public final class ProcessGroup implements AutoCloseable {
 
     /** Waits for the exit code; empty if the command is still running after this long. */
     public OptionalInt await(Duration limit) {
-        return Waits.until(limit, exitCode::isDone)
-                ? OptionalInt.of(exitCode.join())
-                : OptionalInt.empty();
+        return Waits.until(limit, exitCode::isDone) ? OptionalInt.of(exitCode.join()) : OptionalInt.empty();
     }
 
     /** The last MiB that it has written. */

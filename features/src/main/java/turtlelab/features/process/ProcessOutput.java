@@ -25,7 +25,6 @@ public final class ProcessOutput {
     public AssertionError failure(String problem) {
         var text = text();
         var end = text.substring(Math.max(0, text.length() - SHOWN_CHARACTERS));
-        return new AssertionError(
-                problem + (end.isBlank() ? "; it printed nothing" : "; it printed:\n" + end));
+        return new AssertionError(problem + (end.isBlank() ? "; it printed nothing" : "; it printed:\n" + end));
     }
 }

@@ -31,8 +31,7 @@ public final class RunningEtcdctl {
     private final Consumer<Signal> signal;
     private boolean isStopped;
 
-    private RunningEtcdctl(
-            Supplier<String> output, Supplier<OptionalInt> awaitExit, Consumer<Signal> signal) {
+    private RunningEtcdctl(Supplier<String> output, Supplier<OptionalInt> awaitExit, Consumer<Signal> signal) {
         this.output = output;
         this.awaitExit = awaitExit;
         this.signal = signal;
@@ -77,10 +76,7 @@ public final class RunningEtcdctl {
 
     /** Waits for it to exit; returns its output if it succeeded. */
     public Optional<String> result() {
-        int exitCode =
-                awaitExit
-                        .get()
-                        .orElseThrow(() -> new AssertionError("etcdctl did not exit: " + output()));
+        int exitCode = awaitExit.get().orElseThrow(() -> new AssertionError("etcdctl did not exit: " + output()));
         return exitCode == 0 ? Optional.of(output()) : Optional.empty();
     }
 

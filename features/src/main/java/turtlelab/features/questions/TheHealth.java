@@ -16,8 +16,7 @@ public final class TheHealth {
     private TheHealth() {}
 
     public static Question<NodeHealth> of(NodeSpec turtle) {
-        return Question.about("the health of " + turtle.name())
-                .answeredBy(actor -> health(actor, turtle));
+        return Question.about("the health of " + turtle.name()).answeredBy(actor -> health(actor, turtle));
     }
 
     /** No node of a split lab is healthy, since clients get different data from each. */

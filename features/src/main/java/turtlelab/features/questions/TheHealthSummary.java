@@ -26,13 +26,12 @@ public final class TheHealthSummary {
 
     private static String lastLine(LiveLab lab) {
         var files = lab.lab().tls() ? lab.authority().files(CertSubject.ROOT) : TlsFiles.NONE;
-        var words =
-                List.of(
-                        "--endpoints=" + lab.endpoints(),
-                        "--ca-file=" + files.caFile(),
-                        "--cert-file=" + files.certificate(),
-                        "--key-file=" + files.key(),
-                        "cluster-health");
+        var words = List.of(
+                "--endpoints=" + lab.endpoints(),
+                "--ca-file=" + files.caFile(),
+                "--cert-file=" + files.certificate(),
+                "--key-file=" + files.key(),
+                "cluster-health");
         var out = new ByteArrayOutputStream();
         var printed = new PrintStream(out, true, StandardCharsets.UTF_8);
         var streams = new StdStreams(InputStream.nullInputStream(), printed, printed);

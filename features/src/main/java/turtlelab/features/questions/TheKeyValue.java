@@ -18,31 +18,23 @@ public final class TheKeyValue {
     /** A linearizable read on any node that can serve it within this time. */
     public static Question<String> of(String key, Duration limit) {
         return Question.about("the value")
-                .answeredBy(
-                        actor ->
-                                record(
-                                        UseTheApi.as(actor),
-                                        UseTheApi.as(actor)
-                                                .requests()
-                                                .race(limit, it -> it.get(RangeQuery.of(key)))));
+                .answeredBy(actor -> record(
+                        UseTheApi.as(actor),
+                        UseTheApi.as(actor).requests().race(limit, it -> it.get(RangeQuery.of(key)))));
     }
 
     /** A read on one node. */
     public static Question<String> at(NodeSpec turtle, RangeQuery query) {
         return Question.about("the value at " + turtle.name())
-                .answeredBy(
-                        actor ->
-                                record(
-                                        UseTheApi.as(actor),
-                                        UseTheApi.as(actor).at(turtle).get(query)));
+                .answeredBy(actor -> record(
+                        UseTheApi.as(actor), UseTheApi.as(actor).at(turtle).get(query)));
     }
 
     private static String record(UseTheApi client, NodeResult<Optional<String>> result) {
         return client.recordRead(
                 switch (result) {
                     case NodeResult.Success<Optional<String>>(var value) -> value.orElse(MISSING);
-                    case NodeResult.Failure<Optional<String>>(var why) ->
-                            "(the read failed: %s)".formatted(why);
+                    case NodeResult.Failure<Optional<String>>(var why) -> "(the read failed: %s)".formatted(why);
                 });
     }
 }

@@ -24,22 +24,16 @@ public final class TheKeys {
 
     /** Whether every read during this time finds all keys; fails if none succeeds. */
     public static Question<Boolean> stay(List<String> keys, Duration length) {
-        return Question.about("the keys exist throughout")
-                .answeredBy(actor -> stay(actor, keys, length));
+        return Question.about("the keys exist throughout").answeredBy(actor -> stay(actor, keys, length));
     }
 
     private static boolean stay(Actor actor, List<String> keys, Duration length) {
         var end = Deadline.in(length, Clock.SYSTEM);
         var counts = new HashSet<Integer>();
-        var _ =
-                Waits.until(
-                        length,
-                        () -> {
-                            count(actor, keys, 0)
-                                    .filter(_ -> length.isZero() || !end.isOver())
-                                    .ifPresent(counts::add);
-                            return counts.contains(0);
-                        });
+        var _ = Waits.until(length, () -> {
+            count(actor, keys, 0).filter(_ -> length.isZero() || !end.isOver()).ifPresent(counts::add);
+            return counts.contains(0);
+        });
         if (counts.isEmpty()) {
             throw new AssertionError("no read succeeded during this time");
         }
@@ -50,39 +44,33 @@ public final class TheKeys {
     public static Question<Boolean> disappearTogether(List<String> keys, Duration limit) {
         return Question.about("the keys are deleted atomically")
                 .answeredBy(
-                        actor ->
-                                Waits.until(
-                                        limit, () -> count(actor, keys, 0).equals(Optional.of(0))));
+                        actor -> Waits.until(limit, () -> count(actor, keys, 0).equals(Optional.of(0))));
     }
 
     /** Whether they exist now, or did during the scenario. */
     public static Question<Boolean> haveExisted(List<String> keys) {
-        return Question.about("whether the keys have ever existed")
-                .answeredBy(
-                        actor -> {
-                            var lab = RunTheLab.as(actor).lab();
-                            if (keys.stream().allMatch(lab::wasWritten)) {
-                                return true;
-                            }
-                            long now = lab.operator().revision();
-                            return LongStream.iterate(
-                                            now, it -> it >= lab.startRevision(), it -> it - 1)
-                                    .limit(MAX_REVISIONS)
-                                    .anyMatch(it -> count(actor, keys, it).orElse(0) > 0);
-                        });
+        return Question.about("whether the keys have ever existed").answeredBy(actor -> {
+            var lab = RunTheLab.as(actor).lab();
+            if (keys.stream().allMatch(lab::wasWritten)) {
+                return true;
+            }
+            long now = lab.operator().revision();
+            return LongStream.iterate(now, it -> it >= lab.startRevision(), it -> it - 1)
+                    .limit(MAX_REVISIONS)
+                    .anyMatch(it -> count(actor, keys, it).orElse(0) > 0);
+        });
     }
 
     /** How many of them exist at this revision, or now for 0, by one linearizable transaction. */
     private static Optional<Integer> count(Actor actor, List<String> keys, long revision) {
         var reads = new RemoteTxn();
         keys.forEach(it -> reads.read(RangeQuery.of(it).at(revision)));
-        var found =
-                UseTheApi.as(actor)
-                        .requests()
-                        .race(
-                                Duration.ZERO,
-                                node -> node.call(it -> it.keys().commit(reads).found()))
-                        .toOptional();
+        var found = UseTheApi.as(actor)
+                .requests()
+                .race(
+                        Duration.ZERO,
+                        node -> node.call(it -> it.keys().commit(reads).found()))
+                .toOptional();
         if (found.filter(it -> it > 0 && it < keys.size()).isPresent()) {
             throw new AssertionError("only some of %s exist".formatted(keys));
         }

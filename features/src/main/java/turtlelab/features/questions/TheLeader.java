@@ -32,11 +32,10 @@ public final class TheLeader {
     }
 
     private static boolean agree(LabStatus status, NodeSpec lost) {
-        var leader =
-                status.leader()
-                        .filter(it -> !it.node().equals(lost))
-                        .flatMap(NodeReport::status)
-                        .map(NodeStatus::memberId);
+        var leader = status.leader()
+                .filter(it -> !it.node().equals(lost))
+                .flatMap(NodeReport::status)
+                .map(NodeStatus::memberId);
         return leader.isPresent()
                 && status.split().isEmpty()
                 && status.reports().stream()

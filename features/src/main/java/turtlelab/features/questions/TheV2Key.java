@@ -17,28 +17,23 @@ public final class TheV2Key {
 
     /** Whether there is such a key, by a quorum read at one turtle. */
     public static Question<Boolean> exists(String key, NodeSpec turtle) {
-        return Question.about("whether the v2 key exists")
-                .answeredBy(
-                        actor -> {
-                            var read =
-                                    UseTheV2Api.as(actor).send(turtle, "GET", key, "quorum=true");
-                            return read.path("errorCode").asInt() != KEY_NOT_FOUND
-                                    && !node(read).isMissingNode();
-                        });
+        return Question.about("whether the v2 key exists").answeredBy(actor -> {
+            var read = UseTheV2Api.as(actor).send(turtle, "GET", key, "quorum=true");
+            return read.path("errorCode").asInt() != KEY_NOT_FOUND
+                    && !node(read).isMissingNode();
+        });
     }
 
     /** The values in a directory, in the order of their keys. */
     public static Question<String> listing(String directory, NodeSpec turtle) {
-        return Question.about("the values in the v2 directory")
-                .answeredBy(
-                        actor -> {
-                            var form = "sorted=true&quorum=true";
-                            var listed = UseTheV2Api.as(actor).send(turtle, "GET", directory, form);
-                            var nodes = node(listed).path("nodes");
-                            return StreamSupport.stream(nodes.spliterator(), false)
-                                    .map(node -> node.path("value").asText())
-                                    .collect(Collectors.joining(", "));
-                        });
+        return Question.about("the values in the v2 directory").answeredBy(actor -> {
+            var form = "sorted=true&quorum=true";
+            var listed = UseTheV2Api.as(actor).send(turtle, "GET", directory, form);
+            var nodes = node(listed).path("nodes");
+            return StreamSupport.stream(nodes.spliterator(), false)
+                    .map(node -> node.path("value").asText())
+                    .collect(Collectors.joining(", "));
+        });
     }
 
     private static JsonNode node(JsonNode response) {

@@ -17,8 +17,7 @@ public final class TheWatchEvents {
     private static final Pattern VERSION = Pattern.compile("(?m)^\"Version\" : (\\d+)");
 
     /** A key with its revisions; the puts of one transaction share a revision. */
-    private static final Pattern EVENT =
-            Pattern.compile("(?m)^\"Key\" : .*\\n.*\\n\"ModRevision\".*");
+    private static final Pattern EVENT = Pattern.compile("(?m)^\"Key\" : .*\\n.*\\n\"ModRevision\".*");
 
     private TheWatchEvents() {}
 
@@ -38,14 +37,13 @@ public final class TheWatchEvents {
         if (!received.equals(received.stream().sorted().toList())) {
             throw new AssertionError("the revisions are out of order: " + received);
         }
-        var events = EVENT.matcher(output(actor)).results().map(MatchResult::group).toList();
+        var events =
+                EVENT.matcher(output(actor)).results().map(MatchResult::group).toList();
         return puts > 0 && events.size() == puts && Set.copyOf(events).size() == puts;
     }
 
     private static long versions(Actor actor, String prefix, long revision) {
-        var keys =
-                UseATerminal.as(actor)
-                        .run("get", prefix, "--prefix", "--rev=" + revision, "-w", "fields");
+        var keys = UseATerminal.as(actor).run("get", prefix, "--prefix", "--rev=" + revision, "-w", "fields");
         return numbers(VERSION, keys).stream().mapToLong(Long::longValue).sum();
     }
 
@@ -59,6 +57,9 @@ public final class TheWatchEvents {
     }
 
     private static List<Long> numbers(Pattern field, String text) {
-        return field.matcher(text).results().map(it -> Long.valueOf(it.group(1))).toList();
+        return field.matcher(text)
+                .results()
+                .map(it -> Long.valueOf(it.group(1)))
+                .toList();
     }
 }

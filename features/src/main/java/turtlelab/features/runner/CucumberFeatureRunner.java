@@ -29,8 +29,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
     private static final String INTERRUPTED = "labctl: interrupted; cleaning up";
 
     @Override
-    public void listSteps(TestPlan.Selection selection, boolean json, PrintStream out)
-            throws IOException {
+    public void listSteps(TestPlan.Selection selection, boolean json, PrintStream out) throws IOException {
         var steps = OwnSteps.in(selection).afterTheLibrary();
         out.print(json ? Json.write(steps) + "\n" : StepCatalog.text(steps));
     }
@@ -45,11 +44,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
         try (var cucumber = new CucumberLauncher(plan.selection())) {
             var precheck = new FeaturePrecheck(locations, plan.strict());
             int scenarios = precheck.check(cucumber);
-            precheck.warnings()
-                    .forEach(
-                            it ->
-                                    streams.err()
-                                            .println(Printable.line(ScenarioHooks.WARNING + it)));
+            precheck.warnings().forEach(it -> streams.err().println(Printable.line(ScenarioHooks.WARNING + it)));
             if (plan.output().dryRun()) {
                 streams.out()
                         .println(
@@ -60,9 +55,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
             }
             prepareProgram(plan, session);
             report.prepare();
-            var settings =
-                    new RunSettings(
-                            plan.lab(), sites(plan), report.evidence(), session, plan.strict());
+            var settings = new RunSettings(plan.lab(), sites(plan), report.evidence(), session, plan.strict());
             settings.install();
             var progress = new ProgressPrinter(streams.err(), locations, scenarios);
             var stdout = System.out;
@@ -80,8 +73,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
         }
     }
 
-    private static int summarize(
-            TestPlan plan, List<ScenarioResult> results, Set<String> labs, StdStreams streams)
+    private static int summarize(TestPlan plan, List<ScenarioResult> results, Set<String> labs, StdStreams streams)
             throws IOException {
         var tested = labs.isEmpty() ? "no lab" : String.join("; ", labs);
         var report = new ReportFolder(plan.output().report());
@@ -96,8 +88,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
     }
 
     /** Fails once if the engine is missing, instead of in every scenario. */
-    private static void prepareProgram(TestPlan plan, CliSession session)
-            throws InterruptedException {
+    private static void prepareProgram(TestPlan plan, CliSession session) throws InterruptedException {
         if (plan.runningLab().isEmpty()) {
             var unused = new LabFolder(session.folder().resolve(LabFolder.NAME));
             LiveLab.on(plan.lab(), unused).prepare(session.streams().err()::println);
@@ -112,19 +103,15 @@ public final class CucumberFeatureRunner implements FeatureRunner {
 
     /** Returns false after Ctrl-C. */
     private static boolean execute(
-            CucumberLauncher cucumber,
-            ProgressPrinter progress,
-            ReportFolder report,
-            PrintStream err)
+            CucumberLauncher cucumber, ProgressPrinter progress, ReportFolder report, PrintStream err)
             throws InterruptedException {
         var interrupted = new AtomicBoolean();
-        Runnable cancel =
-                () -> {
-                    interrupted.set(true);
-                    progress.mute();
-                    ScenarioHooks.cancel();
-                    err.println(INTERRUPTED);
-                };
+        Runnable cancel = () -> {
+            interrupted.set(true);
+            progress.mute();
+            ScenarioHooks.cancel();
+            err.println(INTERRUPTED);
+        };
         try (var _ = CtrlCHandler.interruptsThisThread(cancel)) {
             try {
                 cucumber.run(report.cucumberOptions(), progress);

@@ -15,11 +15,10 @@ import turtlelab.labctl.cli.test.TestPlan;
 
 /** A launcher of Cucumber on the selected features, with the step library and the user's jars. */
 final class CucumberLauncher implements Closeable {
-    private static final List<String> SHIPPED =
-            List.of(
-                    "classpath:features/lab/health.feature",
-                    "classpath:features/membership/member_add.feature",
-                    "classpath:features/faults/failure.feature");
+    private static final List<String> SHIPPED = List.of(
+            "classpath:features/lab/health.feature",
+            "classpath:features/membership/member_add.feature",
+            "classpath:features/faults/failure.feature");
 
     private final TestPlan.Selection selection;
     private final URLClassLoader classes;
@@ -36,9 +35,7 @@ final class CucumberLauncher implements Closeable {
 
     /** Matches the steps without running them. */
     void dryRun(Plugin listener) {
-        run(
-                List.of("--dry-run", "--object-factory", DefaultObjectFactory.class.getName()),
-                listener);
+        run(List.of("--dry-run", "--object-factory", DefaultObjectFactory.class.getName()), listener);
     }
 
     /** Runs on this thread. Cucumber's failures are thrown, those of scenarios are events. */

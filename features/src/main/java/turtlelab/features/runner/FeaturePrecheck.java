@@ -23,8 +23,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 /** A dry run that finds syntax errors and undefined or ambiguous steps before any lab starts. */
 final class FeaturePrecheck implements ConcurrentEventListener {
     private static final Pattern SYNTAX_ERROR = Pattern.compile("\\((\\d+):\\d+\\): (.*)");
-    private static final Pattern FAILED_FILE =
-            Pattern.compile("Failed to parse resource at: (\\S+)");
+    private static final Pattern FAILED_FILE = Pattern.compile("Failed to parse resource at: (\\S+)");
 
     private final FeatureLocations locations;
     private final boolean isStrict;
@@ -55,9 +54,8 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         } catch (FeatureParserException e) {
             syntaxErrors(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) { // an invalid tag expression, or steps that cannot be loaded
-            problems.add(
-                    e.getMessage()
-                            + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
+            problems.add(e.getMessage()
+                    + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
         }
         if (problems.isEmpty() && scenarios == 0) {
             problems.add("no scenario is selected: check the files, --tags and --name");
@@ -77,8 +75,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
             return;
         }
         for (var error : errors) {
-            var location =
-                    locations.of(URI.create(file.group(1)), Integer.parseInt(error.group(1)));
+            var location = locations.of(URI.create(file.group(1)), Integer.parseInt(error.group(1)));
             problems.add(
                     "%s: syntax error: %s".formatted(location, error.group(2).replace("#", "")));
         }
@@ -89,8 +86,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         ownSteps.setEventPublisher(publisher);
         publisher.registerHandlerFor(TestSourceRead.class, this::checkEncoding);
         publisher.registerHandlerFor(
-                TestSourceParsed.class,
-                it -> it.getNodes().forEach(node -> checkExamples(it.getUri(), node)));
+                TestSourceParsed.class, it -> it.getNodes().forEach(node -> checkExamples(it.getUri(), node)));
         publisher.registerHandlerFor(TestStepFinished.class, this::checkStep);
         publisher.registerHandlerFor(TestCaseStarted.class, this::checkScenario);
     }
@@ -99,18 +95,15 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         int bad = event.getSource().indexOf('\uFFFD');
         if (bad >= 0) {
             int line = (int) event.getSource().substring(0, bad + 1).lines().count();
-            problems.add(
-                    locations.of(event.getUri(), line)
-                            + ": the file is not UTF-8: save it in that encoding");
+            problems.add(locations.of(event.getUri(), line) + ": the file is not UTF-8: save it in that encoding");
         }
     }
 
     private void checkExamples(URI feature, Node node) {
         if (node instanceof Node.Examples examples && examples.elements().isEmpty()) {
             (isStrict ? problems : warnings)
-                    .add(
-                            locations.of(feature, node.getLocation().getLine())
-                                    + ": these Examples have no rows, so nothing runs");
+                    .add(locations.of(feature, node.getLocation().getLine())
+                            + ": these Examples have no rows, so nothing runs");
         } else if (node instanceof Node.Container<?> container) {
             container.elements().forEach(it -> checkExamples(feature, it));
         }
@@ -121,11 +114,9 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         scenarios++;
         var scenario = event.getTestCase();
         if (scenario.getTestSteps().stream().noneMatch(PickleStepTestStep.class::isInstance)) {
-            var location = locations.of(scenario.getUri(), scenario.getLocation().getLine());
-            problems.add(
-                    location
-                            + ": the scenario has no step: begin each with Given, When, Then or"
-                            + " And");
+            var location =
+                    locations.of(scenario.getUri(), scenario.getLocation().getLine());
+            problems.add(location + ": the scenario has no step: begin each with Given, When, Then or" + " And");
         }
     }
 
@@ -141,13 +132,12 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         usage.assumeLab();
         var text = step.getStep().getText();
         if (event.getResult().getStatus() == Status.AMBIGUOUS) {
-            problems.add(
-                    location + ": ambiguous step: " + event.getResult().getError().getMessage());
+            problems.add(location + ": ambiguous step: "
+                    + event.getResult().getError().getMessage());
             return;
         }
         var nearest = new NearestSteps(ownSteps.afterTheLibrary());
-        problems.add(
-                "%s: undefined step: %s\n  the nearest of `labctl test --steps`:\n    %s"
-                        .formatted(location, text, String.join("\n    ", nearest.to(text))));
+        problems.add("%s: undefined step: %s\n  the nearest of `labctl test --steps`:\n    %s"
+                .formatted(location, text, String.join("\n    ", nearest.to(text))));
     }
 }

@@ -14,46 +14,44 @@ import turtlelab.labctl.fault.model.FaultKind;
 final class NearestSteps {
     private static final int SUGGESTIONS = 3;
     private static final double DESCRIPTION_WEIGHT = 0.5;
-    private static final Set<String> FILLERS =
-            Set.of(
-                    "",
-                    "a",
-                    "an",
-                    "the",
-                    "is",
-                    "are",
-                    "be",
-                    "should",
-                    "i",
-                    "of",
-                    "to",
-                    "it",
-                    "and",
-                    "etcd",
-                    "int",
-                    "client",
-                    "limit",
-                    "duration",
-                    "second",
-                    "minute",
-                    "ms",
-                    "s");
-    private static final Map<String, String> SYNONYMS =
-            Map.of(
-                    "node", "turtle", "member", "turtle", "cluster", "lab", "write", "put", "get",
-                    "read", "elect", "agree", "latency", "delay", "output", "print");
+    private static final Set<String> FILLERS = Set.of(
+            "",
+            "a",
+            "an",
+            "the",
+            "is",
+            "are",
+            "be",
+            "should",
+            "i",
+            "of",
+            "to",
+            "it",
+            "and",
+            "etcd",
+            "int",
+            "client",
+            "limit",
+            "duration",
+            "second",
+            "minute",
+            "ms",
+            "s");
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "node", "turtle", "member", "turtle", "cluster", "lab", "write", "put", "get", "read", "elect", "agree",
+            "latency", "delay", "output", "print");
 
     private final List<Candidate> candidates = new ArrayList<>();
 
     private record Candidate(String pattern, Set<String> words, Set<String> described) {}
 
     NearestSteps(List<StepCatalog.Step> steps) {
-        var faults = String.join(" ", Stream.of(FaultKind.values()).map(FaultKind::label).toList());
+        var faults = String.join(
+                " ", Stream.of(FaultKind.values()).map(FaultKind::label).toList());
         for (var step : steps) {
             for (var each : step.patterns()) {
                 var pattern = StepCatalog.withoutKeyword(each);
-                var description =
-                        step.description() + (pattern.startsWith("the fault ") ? faults : "");
+                var description = step.description() + (pattern.startsWith("the fault ") ? faults : "");
                 candidates.add(new Candidate(pattern, words(pattern), words(description)));
             }
         }
@@ -72,24 +70,21 @@ final class NearestSteps {
     private double score(Set<String> wanted, Candidate candidate) {
         double score = 0;
         for (var word : wanted) {
-            score +=
-                    rarity(word)
-                            * (candidate.words().contains(word)
-                                    ? 1
-                                    : candidate.described().contains(word)
-                                            ? DESCRIPTION_WEIGHT
-                                            : 0);
+            score += rarity(word)
+                    * (candidate.words().contains(word)
+                            ? 1
+                            : candidate.described().contains(word) ? DESCRIPTION_WEIGHT : 0);
         }
-        return score - candidate.words().stream().filter(it -> !wanted.contains(it)).count() / 2.0;
+        return score
+                - candidate.words().stream().filter(it -> !wanted.contains(it)).count() / 2.0;
     }
 
     private double rarity(String word) {
-        return Math.log(
-                candidates.size()
-                        / (1.0
-                                + candidates.stream()
-                                        .filter(it -> it.words().contains(word))
-                                        .count()));
+        return Math.log(candidates.size()
+                / (1.0
+                        + candidates.stream()
+                                .filter(it -> it.words().contains(word))
+                                .count()));
     }
 
     private static Set<String> words(String text) {

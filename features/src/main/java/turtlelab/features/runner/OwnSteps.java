@@ -21,9 +21,7 @@ final class OwnSteps implements ConcurrentEventListener {
             return steps;
         }
         try (var cucumber =
-                new CucumberLauncher(
-                        new TestPlan.Selection(
-                                List.of(), "", "", selection.jars(), selection.glue()))) {
+                new CucumberLauncher(new TestPlan.Selection(List.of(), "", "", selection.jars(), selection.glue()))) {
             cucumber.dryRun(steps);
         }
         return steps;
@@ -31,24 +29,19 @@ final class OwnSteps implements ConcurrentEventListener {
 
     @Override
     public void setEventPublisher(EventPublisher publisher) {
-        publisher.registerHandlerFor(
-                StepDefinedEvent.class,
-                event -> {
-                    var step = event.getStepDefinition();
-                    if (!StepCatalog.isOurs(step.getLocation())) {
-                        locations.put(step.getPattern(), step.getLocation());
-                    }
-                });
+        publisher.registerHandlerFor(StepDefinedEvent.class, event -> {
+            var step = event.getStepDefinition();
+            if (!StepCatalog.isOurs(step.getLocation())) {
+                locations.put(step.getPattern(), step.getLocation());
+            }
+        });
     }
 
     /** The library's steps, then these. */
     List<StepCatalog.Step> afterTheLibrary() {
         var steps = new ArrayList<>(StepCatalog.steps());
-        locations.forEach(
-                (pattern, location) ->
-                        steps.add(
-                                new StepCatalog.Step(
-                                        "Your own steps", List.of("* " + pattern), location)));
+        locations.forEach((pattern, location) ->
+                steps.add(new StepCatalog.Step("Your own steps", List.of("* " + pattern), location)));
         return steps;
     }
 }

@@ -53,8 +53,7 @@ final class ProgressPrinter implements ConcurrentEventListener {
 
     @Override
     public void setEventPublisher(EventPublisher publisher) {
-        publisher.registerHandlerFor(
-                TestCaseStarted.class, it -> scenarioStarted(it.getTestCase()));
+        publisher.registerHandlerFor(TestCaseStarted.class, it -> scenarioStarted(it.getTestCase()));
         publisher.registerHandlerFor(TestStepStarted.class, it -> stepStarted(it.getTestStep()));
         publisher.registerHandlerFor(TestStepFinished.class, this::stepFinished);
         publisher.registerHandlerFor(WriteEvent.class, it -> logged(it.getText()));
@@ -72,13 +71,12 @@ final class ProgressPrinter implements ConcurrentEventListener {
         hasEnded = false;
         lastStep = "";
         warnings.clear();
-        print(
-                "[%d/%d] %s (%s)\n"
-                        .formatted(
-                                results.size() + 1,
-                                scenarios,
-                                Printable.line(scenario.getName()),
-                                Printable.line(location(scenario))));
+        print("[%d/%d] %s (%s)\n"
+                .formatted(
+                        results.size() + 1,
+                        scenarios,
+                        Printable.line(scenario.getName()),
+                        Printable.line(location(scenario))));
     }
 
     private void stepStarted(TestStep step) {
@@ -90,10 +88,9 @@ final class ProgressPrinter implements ConcurrentEventListener {
     private void stepFinished(TestStepFinished event) {
         var result = event.getResult();
         if (!hasEnded && event.getTestStep() instanceof PickleStepTestStep step) {
-            lastStep =
-                    result.getStatus() == Status.PASSED
-                            ? ""
-                            : locations.of(step.getUri(), step.getStep().getLine());
+            lastStep = result.getStatus() == Status.PASSED
+                    ? ""
+                    : locations.of(step.getUri(), step.getStep().getLine());
             print(String.format(Locale.ROOT, " ... %s, %.1f s\n", status(result), seconds(result)));
         }
         if (result.getError() != null) {
@@ -105,15 +102,14 @@ final class ProgressPrinter implements ConcurrentEventListener {
     private void scenarioFinished(TestCaseFinished event) {
         var result = event.getResult();
         var scenario = event.getTestCase();
-        results.add(
-                new ScenarioResult(
-                        scenario.getName(),
-                        location(scenario),
-                        status(result),
-                        message(result),
-                        seconds(result),
-                        lastStep,
-                        List.copyOf(warnings)));
+        results.add(new ScenarioResult(
+                scenario.getName(),
+                location(scenario),
+                status(result),
+                message(result),
+                seconds(result),
+                lastStep,
+                List.copyOf(warnings)));
     }
 
     private String location(TestCase scenario) {
@@ -135,7 +131,8 @@ final class ProgressPrinter implements ConcurrentEventListener {
         }
         return error == null
                 ? ""
-                : Objects.requireNonNullElse(error.getMessage(), error.toString()).strip();
+                : Objects.requireNonNullElse(error.getMessage(), error.toString())
+                        .strip();
     }
 
     private static double seconds(Result result) {

@@ -22,19 +22,18 @@ final class ReportEscaper {
     private static final Pattern ESCAPED_TWICE = Pattern.compile("&amp;([a-zA-Z]\\w*;)");
 
     /** The fields of an outcome that are not shown as prose, and may be parsed. */
-    private static final Set<String> STRUCTURED =
-            Set.of(
-                    "result",
-                    "annotatedResult",
-                    "startTime",
-                    "endTime",
-                    "id",
-                    "path",
-                    "type",
-                    "errorType",
-                    "declaringClass",
-                    "methodName",
-                    "fileName");
+    private static final Set<String> STRUCTURED = Set.of(
+            "result",
+            "annotatedResult",
+            "startTime",
+            "endTime",
+            "id",
+            "path",
+            "type",
+            "errorType",
+            "declaringClass",
+            "methodName",
+            "fileName");
 
     private ReportEscaper() {}
 
@@ -54,9 +53,8 @@ final class ReportEscaper {
             var special = STRUCTURED.contains(field) ? HTML : HTML_OR_MARKDOWN;
             var lines = json.asText().split("(?=\\R)", 2);
             lines[0] = lines[0].replace('|', substitute('|')); // a data table begins a line
-            return TextNode.valueOf(
-                    special.matcher(String.join("", lines))
-                            .replaceAll(it -> String.valueOf(substitute(it.group().charAt(0)))));
+            return TextNode.valueOf(special.matcher(String.join("", lines))
+                    .replaceAll(it -> String.valueOf(substitute(it.group().charAt(0)))));
         }
         return json;
     }

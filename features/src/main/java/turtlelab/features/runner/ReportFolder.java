@@ -58,15 +58,13 @@ record ReportFolder(Path path) {
             }
         } else if (Files.exists(path)
                 && !(Files.isDirectory(path) && entries(path, "").isEmpty())) {
-            throw OptionValues.invalid(
-                    path + " exists, and is not an earlier report: name another with --report");
+            throw OptionValues.invalid(path + " exists, and is not an earlier report: name another with --report");
         }
         try {
             Files.createFile(Files.createDirectories(path).resolve(MARKER));
         } catch (IOException e) {
-            throw OptionValues.invalid(
-                    "cannot write the report to %s (%s): name another folder with --report"
-                            .formatted(path, IoErrors.describe(e)));
+            throw OptionValues.invalid("cannot write the report to %s (%s): name another folder with --report"
+                    .formatted(path, IoErrors.describe(e)));
         }
     }
 
@@ -87,23 +85,17 @@ record ReportFolder(Path path) {
 
     List<String> cucumberOptions() {
         return List.of(
-                "--plugin",
-                SerenityReporterParallel.class.getName(),
-                "--plugin",
-                "junit:" + path.resolve(JUNIT));
+                "--plugin", SerenityReporterParallel.class.getName(), "--plugin", "junit:" + path.resolve(JUNIT));
     }
 
     /** Adds what was tested as a property of the suite. */
     void describeInJunit(String tested) throws IOException {
         var file = path.resolve(JUNIT);
-        var property =
-                "<properties><property name=\"tested\" value=\"%s\"/></properties>"
-                        .formatted(StringEscapeUtils.escapeXml10(tested));
+        var property = "<properties><property name=\"tested\" value=\"%s\"/></properties>"
+                .formatted(StringEscapeUtils.escapeXml10(tested));
         Files.writeString(
                 file,
-                Files.readString(file)
-                        .replaceFirst(
-                                "<testsuite [^>]*>", "$0\n" + Matcher.quoteReplacement(property)));
+                Files.readString(file).replaceFirst("<testsuite [^>]*>", "$0\n" + Matcher.quoteReplacement(property)));
     }
 
     void renderHtml(String tested) throws IOException {
@@ -137,8 +129,7 @@ record ReportFolder(Path path) {
     void deleteOutcomes() throws IOException {
         FileTree.remove(outcomes());
         for (var file : entries(path, "")) {
-            if (String.valueOf(file.getFileName())
-                    .matches("SERENITY-JUNIT-.*|\\p{XDigit}+\\.json")) {
+            if (String.valueOf(file.getFileName()).matches("SERENITY-JUNIT-.*|\\p{XDigit}+\\.json")) {
                 Files.delete(file);
             }
         }

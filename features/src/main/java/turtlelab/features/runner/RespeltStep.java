@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The definition of another spelling of a step, which calls that step's method. */
-record RespeltStep(StepSpellings.Spelling spelling, Method method, Lookup lookup)
-        implements StepDefinition {
+record RespeltStep(StepSpellings.Spelling spelling, Method method, Lookup lookup) implements StepDefinition {
     private record Parameter(Type type) implements ParameterInfo {
         @Override
         public Type getType() {

@@ -13,8 +13,7 @@ import turtlelab.labctl.cli.test.TestPlan;
  *
  * @param tested engine, version, driver and TLS
  */
-record RunSummary(
-        List<ScenarioResult> results, String tested, TestPlan.Output output, boolean isStrict) {
+record RunSummary(List<ScenarioResult> results, String tested, TestPlan.Output output, boolean isStrict) {
 
     /** A run in which nothing passed has shown nothing. */
     int exitCode() {
@@ -36,11 +35,7 @@ record RunSummary(
             if (it.status().equals(ScenarioResult.FAILED)) {
                 lines.add("Failed: " + scenario);
             } else if (it.status().equals(ScenarioResult.SKIPPED)) {
-                lines.add(
-                        "Skipped: "
-                                + scenario
-                                + ": "
-                                + it.message().replaceFirst("^skipped: ", ""));
+                lines.add("Skipped: " + scenario + ": " + it.message().replaceFirst("^skipped: ", ""));
             }
         }
         if (failsForSkips()) {
@@ -48,16 +43,9 @@ record RunSummary(
         }
         lines.add("Tested: " + tested + ".");
         lines.replaceAll(Printable::line);
-        lines.add(
-                "Scenarios: %d passed, %d failed, %d skipped."
-                        .formatted(
-                                count(ScenarioResult.PASSED),
-                                count(ScenarioResult.FAILED),
-                                count(ScenarioResult.SKIPPED)));
-        lines.add(
-                "Report: "
-                        + output.report()
-                                .resolve(output.html() ? ReportFolder.HTML : ReportFolder.JUNIT));
+        lines.add("Scenarios: %d passed, %d failed, %d skipped."
+                .formatted(count(ScenarioResult.PASSED), count(ScenarioResult.FAILED), count(ScenarioResult.SKIPPED)));
+        lines.add("Report: " + output.report().resolve(output.html() ? ReportFolder.HTML : ReportFolder.JUNIT));
         return String.join("\n", lines);
     }
 

@@ -16,8 +16,7 @@ import turtlelab.labctl.lab.RelayMode;
 
 /** The training run for the AOT cache: labctl's own, and a scenario that needs no lab. */
 public final class RunnerAotTraining {
-    private static final String FEATURE =
-            """
+    private static final String FEATURE = """
             Feature: Training
               Scenario: No lab
                 When 0 seconds pass
@@ -33,20 +32,10 @@ public final class RunnerAotTraining {
         try {
             LabctlAotTraining.train(folder);
             var file = Files.writeString(folder.resolve("training.feature"), FEATURE);
-            var selection =
-                    new TestPlan.Selection(
-                            List.of(file.toUri().toString()), "", "", List.of(), List.of());
+            var selection = new TestPlan.Selection(List.of(file.toUri().toString()), "", "", List.of(), List.of());
             var lab = LiveLab.on(LabFile.defaults(), new LabFolder(folder.resolve(LabFolder.NAME)));
             var output = new TestPlan.Output(folder.resolve("report"), true, false, false);
-            var plan =
-                    new TestPlan(
-                            selection,
-                            lab.lab(),
-                            Optional.of(lab),
-                            RelayMode.ALL,
-                            1,
-                            false,
-                            output);
+            var plan = new TestPlan(selection, lab.lab(), Optional.of(lab), RelayMode.ALL, 1, false, output);
             exit = new CucumberFeatureRunner().run(plan, Labctl.session(Map.of(), folder));
         } finally {
             FileTree.remove(folder);

@@ -30,24 +30,23 @@ import turtlelab.features.steps.WatchSteps;
 
 /** The list of the library's steps, read from their annotations. */
 final class StepCatalog {
-    private static final List<Class<?>> LIBRARY =
-            List.of(
-                    LabSteps.class,
-                    KvSteps.class,
-                    TransactionSteps.class,
-                    WatchSteps.class,
-                    LeaseSteps.class,
-                    LockSteps.class,
-                    FaultSteps.class,
-                    MemberSteps.class,
-                    SnapshotSteps.class,
-                    AuthSteps.class,
-                    CheckerSteps.class,
-                    CommandSteps.class,
-                    ProcessSteps.class,
-                    OutputSteps.class,
-                    ConnectionSteps.class,
-                    V2Steps.class);
+    private static final List<Class<?>> LIBRARY = List.of(
+            LabSteps.class,
+            KvSteps.class,
+            TransactionSteps.class,
+            WatchSteps.class,
+            LeaseSteps.class,
+            LockSteps.class,
+            FaultSteps.class,
+            MemberSteps.class,
+            SnapshotSteps.class,
+            AuthSteps.class,
+            CheckerSteps.class,
+            CommandSteps.class,
+            ProcessSteps.class,
+            OutputSteps.class,
+            ConnectionSteps.class,
+            V2Steps.class);
 
     private StepCatalog() {}
 
@@ -60,12 +59,7 @@ final class StepCatalog {
 
     static List<Step> steps() {
         return methods()
-                .map(
-                        it ->
-                                new Step(
-                                        doc(it.getDeclaringClass()).value(),
-                                        patterns(it),
-                                        doc(it).value()))
+                .map(it -> new Step(doc(it.getDeclaringClass()).value(), patterns(it), doc(it).value()))
                 .toList();
     }
 
@@ -87,11 +81,9 @@ final class StepCatalog {
 
     static Stream<Method> methods() {
         return LIBRARY.stream()
-                .flatMap(
-                        type ->
-                                Stream.of(type.getMethods())
-                                        .filter(it -> it.isAnnotationPresent(StepDoc.class))
-                                        .sorted(Comparator.comparingInt(it -> doc(it).order())));
+                .flatMap(type -> Stream.of(type.getMethods())
+                        .filter(it -> it.isAnnotationPresent(StepDoc.class))
+                        .sorted(Comparator.comparingInt(it -> doc(it).order())));
     }
 
     private static StepDoc doc(AnnotatedElement element) {
@@ -109,12 +101,9 @@ final class StepCatalog {
 
     static List<String> patterns(Method method) {
         return Stream.of(
-                        Stream.of(method.getAnnotationsByType(Given.class))
-                                .map(it -> "Given " + it.value()),
-                        Stream.of(method.getAnnotationsByType(When.class))
-                                .map(it -> "When " + it.value()),
-                        Stream.of(method.getAnnotationsByType(Then.class))
-                                .map(it -> "Then " + it.value()))
+                        Stream.of(method.getAnnotationsByType(Given.class)).map(it -> "Given " + it.value()),
+                        Stream.of(method.getAnnotationsByType(When.class)).map(it -> "When " + it.value()),
+                        Stream.of(method.getAnnotationsByType(Then.class)).map(it -> "Then " + it.value()))
                 .flatMap(it -> it)
                 .toList();
     }

@@ -17,7 +17,9 @@ final class StepDurations {
     static void correct(ObjectNode outcome) {
         if (outcome.has("startTime") && outcome.has("endTime")) {
             var end = read(outcome, "endTime");
-            outcome.put("duration", Duration.between(read(outcome, "startTime"), end).toMillis());
+            outcome.put(
+                    "duration",
+                    Duration.between(read(outcome, "startTime"), end).toMillis());
             limit(outcome.path("testSteps"), end);
         }
     }

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * for turtle, and its time at the end.
  */
 public final class StepSpellings implements BackendProviderService {
-    private static final Pattern LEADING_TIME =
-            Pattern.compile("(within \\{limit}|for \\{duration}) (.*)");
+    private static final Pattern LEADING_TIME = Pattern.compile("(within \\{limit}|for \\{duration}) (.*)");
     private static final Pattern LAB = Pattern.compile("\\blab\\b");
     private static final Pattern TURTLE = Pattern.compile("(?<!\\{)\\bturtle\\b");
 
@@ -29,28 +28,15 @@ public final class StepSpellings implements BackendProviderService {
 
     /** The spellings of a pattern, without itself. */
     static List<Spelling> of(String pattern) {
-        var worded =
-                Stream.of("lab", "cluster")
-                        .map(LAB.matcher(pattern)::replaceAll)
-                        .flatMap(
-                                it ->
-                                        Stream.of("turtle", "node", "member")
-                                                .map(TURTLE.matcher(it)::replaceAll))
-                        .distinct();
-        return worded.flatMap(
-                        it ->
-                                Stream.concat(
-                                        Stream.of(new Spelling(it, false))
-                                                .filter(_ -> !it.equals(pattern)),
-                                        Stream.of(LEADING_TIME.matcher(it))
-                                                .filter(Matcher::matches)
-                                                .map(
-                                                        time ->
-                                                                new Spelling(
-                                                                        time.group(2)
-                                                                                + " "
-                                                                                + time.group(1),
-                                                                        true))))
+        var worded = Stream.of("lab", "cluster")
+                .map(LAB.matcher(pattern)::replaceAll)
+                .flatMap(it -> Stream.of("turtle", "node", "member").map(TURTLE.matcher(it)::replaceAll))
+                .distinct();
+        return worded.flatMap(it -> Stream.concat(
+                        Stream.of(new Spelling(it, false)).filter(_ -> !it.equals(pattern)),
+                        Stream.of(LEADING_TIME.matcher(it))
+                                .filter(Matcher::matches)
+                                .map(time -> new Spelling(time.group(2) + " " + time.group(1), true))))
                 .toList();
     }
 
@@ -63,18 +49,9 @@ public final class StepSpellings implements BackendProviderService {
         @Override
         public void loadGlue(Glue glue, List<URI> gluePaths) {
             StepCatalog.methods()
-                    .forEach(
-                            method ->
-                                    StepCatalog.patterns(method).stream()
-                                            .flatMap(
-                                                    it ->
-                                                            of(StepCatalog.withoutKeyword(it))
-                                                                    .stream())
-                                            .forEach(
-                                                    it ->
-                                                            glue.addStepDefinition(
-                                                                    new RespeltStep(
-                                                                            it, method, lookup))));
+                    .forEach(method -> StepCatalog.patterns(method).stream()
+                            .flatMap(it -> of(StepCatalog.withoutKeyword(it)).stream())
+                            .forEach(it -> glue.addStepDefinition(new RespeltStep(it, method, lookup))));
         }
 
         @Override

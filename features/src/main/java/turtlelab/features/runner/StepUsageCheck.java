@@ -8,8 +8,7 @@ import turtlelab.labctl.fault.model.InvalidFaultException;
 
 /** The mistakes in the use of a library step that show without running it. */
 final class StepUsageCheck {
-    private static final Pattern PROVIDES_LAB =
-            Pattern.compile("a healthy .*|a (lab|cluster) that .*");
+    private static final Pattern PROVIDES_LAB = Pattern.compile("a healthy .*|a (lab|cluster) that .*");
     private static final Pattern NEEDS_NO_LAB = Pattern.compile("\\{duration} pass.*|I wait .*");
 
     private boolean hasLab;

@@ -35,9 +35,7 @@ public final class AuthSteps {
         change(ManageUsers.byGranting(user, access, prefix));
     }
 
-    @StepDoc(
-            order = 3,
-            value = "Adds root, whom commands then use. Clients are anonymous until they log in.")
+    @StepDoc(order = 3, value = "Adds root, whom commands then use. Clients are anonymous until they log in.")
     @Given("authentication is enabled")
     public void isEnabled() {
         change(ManageUsers.byEnablingAuthentication());
@@ -49,9 +47,7 @@ public final class AuthSteps {
         UseTheApi.as(client).logIn(new Login(user, password));
     }
 
-    @StepDoc(
-            order = 5,
-            value = "For a missing permission or a failed login, not for any other error.")
+    @StepDoc(order = 5, value = "For a missing permission or a failed login, not for any other error.")
     @Then("{client} is denied a put of {string}")
     public void isDeniedAPut(Actor client, String key) {
         theLab().beforeWriting(key);
@@ -64,16 +60,11 @@ public final class AuthSteps {
         expectDenial(client, it -> it.get(RangeQuery.of(key)).map(_ -> true));
     }
 
-    private static void expectDenial(
-            Actor client, Function<NodeClient, NodeResult<Boolean>> request) {
-        var result =
-                UseTheApi.as(client)
-                        .requests()
-                        .retry(ClusterRequests.TIMEOUT, it -> request.apply(it));
-        var outcome =
-                result instanceof NodeResult.Failure<Boolean>(var why)
-                        ? (ClusterRequests.isDenial(why) ? "denied" : why)
-                        : "allowed";
+    private static void expectDenial(Actor client, Function<NodeClient, NodeResult<Boolean>> request) {
+        var result = UseTheApi.as(client).requests().retry(ClusterRequests.TIMEOUT, it -> request.apply(it));
+        var outcome = result instanceof NodeResult.Failure<Boolean>(var why)
+                ? (ClusterRequests.isDenial(why) ? "denied" : why)
+                : "allowed";
         Expect.that(client, Question.about("the request").answeredBy(_ -> outcome), is("denied"));
     }
 

@@ -31,9 +31,7 @@ public final class CheckerSteps {
         scenario = current;
     }
 
-    @StepDoc(
-            order = 1,
-            value = "Runs the default workloads of `labctl check` under a key prefix of their own.")
+    @StepDoc(order = 1, value = "Runs the default workloads of `labctl check` under a key prefix of their own.")
     @Given("a background workload is running")
     public void isRunning() throws IOException {
         if (evidence.isPresent()) {
@@ -41,30 +39,22 @@ public final class CheckerSteps {
         }
         evidence = Optional.of(ScenarioHooks.evidenceFolder(Objects.requireNonNull(scenario)));
         var started =
-                new BackgroundWorkload(
-                        theLab().variables(), evidence.get().resolve("history.jsonl"));
+                new BackgroundWorkload(theLab().variables(), evidence.get().resolve("history.jsonl"));
         workload = Optional.of(started);
         started.awaitStart(prefix -> theLab().operator().count(prefix) > 0);
     }
 
     @StepDoc(
             order = 2,
-            value =
-                    "Stops the workload, and checks real-time order, reads and durability. Heal the"
-                            + " lab first: a history that cannot be checked fails the step.")
+            value = "Stops the workload, and checks real-time order, reads and durability. Heal the"
+                    + " lab first: a history that cannot be checked fails the step.")
     @Then("the history is linearizable")
     public void isLinearizable() {
-        var problems =
-                workload.orElseThrow(
-                                () ->
-                                        new IllegalStateException(
-                                                "there is no history: begin with `Given a"
-                                                        + " background workload is running`"))
-                        .linearizabilityProblems();
+        var problems = workload.orElseThrow(() -> new IllegalStateException(
+                        "there is no history: begin with `Given a" + " background workload is running`"))
+                .linearizabilityProblems();
         Expect.that(
-                theOperator(),
-                Question.about("the problems of the history").answeredBy(_ -> problems),
-                is(empty()));
+                theOperator(), Question.about("the problems of the history").answeredBy(_ -> problems), is(empty()));
     }
 
     /** Only a failed scenario keeps its history. */

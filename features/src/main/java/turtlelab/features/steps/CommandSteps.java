@@ -23,9 +23,7 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 1,
-            value =
-                    "Runs it with `sh` for at most 60 seconds, connected to the lab. Its children"
-                            + " end with it.")
+            value = "Runs it with `sh` for at most 60 seconds, connected to the lab. Its children" + " end with it.")
     @When("I run {string}")
     public void run(String script) {
         runWithin(script, TIMEOUT);
@@ -33,9 +31,8 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 2,
-            value =
-                    "The same with a doc string. Only its last command sets the exit code, unless"
-                            + " it begins with `set -e`.")
+            value = "The same with a doc string. Only its last command sets the exit code, unless"
+                    + " it begins with `set -e`.")
     @When("I run:")
     public void runDocString(String script) {
         run(script);
@@ -57,15 +54,12 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 5,
-            value =
-                    "It exited with another code, but not with the shell's 126 or 127 for a program"
-                            + " that cannot be started.")
+            value = "It exited with another code, but not with the shell's 126 or 127 for a program"
+                    + " that cannot be started.")
     @Then("the command fails")
     public void fails() {
         ProcessChecks.exitCode(
-                commands().last(),
-                Duration.ZERO,
-                both(not(0)).and(not(in(BackgroundProcess.NOT_STARTED))));
+                commands().last(), Duration.ZERO, both(not(0)).and(not(in(BackgroundProcess.NOT_STARTED))));
     }
 
     @StepDoc(order = 6, value = "It exited with this code.")
@@ -86,24 +80,17 @@ public final class CommandSteps {
         ProcessChecks.doesNotPrint(commands().last().outputFrom(0), Duration.ZERO, text);
     }
 
-    @StepDoc(
-            order = 9,
-            value = "Repeats the command until it exits with 0, as for an HTTP health check.")
+    @StepDoc(order = 9, value = "Repeats the command until it exits with 0, as for an HTTP health check.")
     @Then("within {limit} the command {string} succeeds")
     public void eventuallySucceeds(Duration limit, String script) {
         var end = Deadline.in(limit.isZero() ? TIMEOUT : limit, Clock.SYSTEM);
-        Waits.inTime(
-                limit,
-                () -> {
-                    if (!Waits.until(
-                            limit,
-                            () ->
-                                    !end.isOver()
-                                            && commands().run(script, end.left()).orElse(-1)
-                                                    == 0)) {
-                        throw commands().last().outputFrom(0).failure("no run succeeded in time");
-                    }
-                });
+        Waits.inTime(limit, () -> {
+            if (!Waits.until(
+                    limit,
+                    () -> !end.isOver() && commands().run(script, end.left()).orElse(-1) == 0)) {
+                throw commands().last().outputFrom(0).failure("no run succeeded in time");
+            }
+        });
     }
 
     private static RunCommands commands() {

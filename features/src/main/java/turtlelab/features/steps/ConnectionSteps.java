@@ -15,9 +15,7 @@ import turtlelab.labctl.fault.model.FaultSpec;
 /** Steps that inject faults between one background process and a healthy cluster. */
 @StepDoc("Faults on a process's connections")
 public final class ConnectionSteps {
-    @StepDoc(
-            order = 1,
-            value = "Nothing passes in either direction, and its connections stay open.")
+    @StepDoc(order = 1, value = "Nothing passes in either direction, and its connections stay open.")
     @When("the process {process} is cut off from {target}")
     public void isCutOff(String name, String target) {
         inject("partition %s / " + target, name);
@@ -51,7 +49,9 @@ public final class ConnectionSteps {
     @When("the connections of the process {process} are reset")
     public void areReset(String name) throws InterruptedException {
         inject("reset %s, every 1h", name);
-        theLab().heal(faultsOf(name).stream().filter(it -> it.kind() == FaultKind.RESET).toList());
+        theLab().heal(faultsOf(name).stream()
+                .filter(it -> it.kind() == FaultKind.RESET)
+                .toList());
     }
 
     @StepDoc(order = 7, value = "Heals these faults. What was held back is delivered.")
@@ -64,8 +64,7 @@ public final class ConnectionSteps {
     private static void inject(String format, String name) {
         var process = RunCommands.as(theOperator()).named(name);
         ProcessChecks.isRunning(process.group());
-        theOperator()
-                .attemptsTo(InjectFaults.with(FaultSpec.parse(format.formatted(process.client()))));
+        theOperator().attemptsTo(InjectFaults.with(FaultSpec.parse(format.formatted(process.client()))));
     }
 
     private static List<Fault> faultsOf(String name) {

@@ -23,30 +23,24 @@ public final class Expect {
     /**
      * Polls until the answer matches in time. Unlike Serenity's {@code eventually}, Ctrl-C ends it.
      */
-    public static <T> void within(
-            Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
+    public static <T> void within(Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
         Waits.inTime(limit, () -> poll(limit, actor, question, expected));
     }
 
-    private static <T> void poll(
-            Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
+    private static <T> void poll(Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
         var last = new AtomicReference<Supplier<T>>();
-        var _ =
-                Waits.until(
-                        limit,
-                        () -> {
-                            try {
-                                var answer = question.answeredBy(actor);
-                                last.set(() -> answer);
-                                return expected.matches(answer);
-                            } catch (AssertionError e) { // a request failed; the next may not
-                                last.set(
-                                        () -> {
-                                            throw e;
-                                        });
-                                return false;
-                            }
-                        });
+        var _ = Waits.until(limit, () -> {
+            try {
+                var answer = question.answeredBy(actor);
+                last.set(() -> answer);
+                return expected.matches(answer);
+            } catch (AssertionError e) { // a request failed; the next may not
+                last.set(() -> {
+                    throw e;
+                });
+                return false;
+            }
+        });
         that(
                 actor,
                 Question.about(question.getSubject())

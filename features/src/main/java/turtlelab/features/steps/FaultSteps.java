@@ -33,10 +33,9 @@ public final class FaultSteps {
 
     @StepDoc(
             order = 1,
-            value =
-                    "Any fault in the syntax of `labctl fault add`, such as \"isolate leader\" or"
-                        + " \"delay all 100ms, for 5s\". The scenario is skipped if the lab does"
-                        + " not support it.")
+            value = "Any fault in the syntax of `labctl fault add`, such as \"isolate leader\" or"
+                    + " \"delay all 100ms, for 5s\". The scenario is skipped if the lab does"
+                    + " not support it.")
     @When("the fault {string} is injected")
     @And("the fault {string} strikes")
     public void isInjected(String text) {
@@ -99,18 +98,14 @@ public final class FaultSteps {
         theOperator().attemptsTo(InjectFaults.byStopping(turtle));
     }
 
-    @StepDoc(
-            order = 11,
-            value = "Stops it gracefully if it runs, starts it, and waits until it is healthy.")
+    @StepDoc(order = 11, value = "Stops it gracefully if it runs, starts it, and waits until it is healthy.")
     @When("{turtle} is restarted")
     public void isRestarted(NodeSpec turtle) {
         RunCommands.as(theOperator()).markFault();
         theOperator().attemptsTo(InjectFaults.byStopping(turtle), InjectFaults.byStarting(turtle));
     }
 
-    @StepDoc(
-            order = 12,
-            value = "Heals the scenario's faults, and waits until every node is healthy.")
+    @StepDoc(order = 12, value = "Heals the scenario's faults, and waits until every node is healthy.")
     @When("the lab is healed")
     public void isHealed() {
         RunCommands.as(theOperator()).requireNoBypass();
@@ -119,9 +114,7 @@ public final class FaultSteps {
 
     @StepDoc(
             order = 13,
-            value =
-                    "The old leader is the one before the latest step that named the leader or a"
-                            + " fault.")
+            value = "The old leader is the one before the latest step that named the leader or a" + " fault.")
     @Then("within {limit} the others agree on a new leader")
     public void agreeOnANewLeader(Duration limit) {
         Expect.within(limit, theOperator(), TheLeader.isAgreedOnWithout(oldLeader()), is(true));
@@ -133,9 +126,7 @@ public final class FaultSteps {
         Expect.within(limit, theOperator(), TheHealth.of(oldLeader()), is(NodeHealth.UNHEALTHY));
     }
 
-    @StepDoc(
-            order = 15,
-            value = "Sends a linearizable read, and resumes the node while the request is queued.")
+    @StepDoc(order = 15, value = "Sends a linearizable read, and resumes the node while the request is queued.")
     @When("{client} reads {string} at the paused leader, which then resumes")
     @And("{client} asks the paused leader for {string}, which then goes on")
     public void readsAcrossThePause(Actor client, String key) {
@@ -164,18 +155,14 @@ public final class FaultSteps {
     }
 
     private NodeSpec rememberLeader() {
-        var _ =
-                Waits.until(
-                        ClusterRequests.TIMEOUT,
-                        () -> {
-                            oldLeader = TheLeader.of(theLab());
-                            return oldLeader.isPresent();
-                        });
+        var _ = Waits.until(ClusterRequests.TIMEOUT, () -> {
+            oldLeader = TheLeader.of(theLab());
+            return oldLeader.isPresent();
+        });
         return oldLeader();
     }
 
     private NodeSpec oldLeader() {
-        return oldLeader.orElseThrow(
-                () -> new AssertionError("there was no leader before the fault"));
+        return oldLeader.orElseThrow(() -> new AssertionError("there was no leader before the fault"));
     }
 }

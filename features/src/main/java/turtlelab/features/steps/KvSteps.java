@@ -27,9 +27,7 @@ import turtlelab.features.tasks.PutValue;
 @StepDoc("Keys")
 public final class KvSteps {
 
-    @StepDoc(
-            order = 1,
-            value = "Puts at any node, and retries for 10 seconds until it is acknowledged.")
+    @StepDoc(order = 1, value = "Puts at any node, and retries for 10 seconds until it is acknowledged.")
     @Given("{client} has put {string} = {string}")
     @When("{client} puts {string} = {string}")
     public void puts(Actor client, String key, String value) {
@@ -65,9 +63,7 @@ public final class KvSteps {
 
     @StepDoc(
             order = 6,
-            value =
-                    "The client has sent puts of this key, and none was acknowledged. They may"
-                            + " still be applied.")
+            value = "The client has sent puts of this key, and none was acknowledged. They may" + " still be applied.")
     @Then("{string} was not acknowledged to {client}")
     public void wasNotAcknowledged(String key, Actor client) {
         Expect.that(
@@ -83,9 +79,7 @@ public final class KvSteps {
         Expect.within(limit, client, new PutValue(key, value).isAcknowledged(), is(true));
     }
 
-    @StepDoc(
-            order = 8,
-            value = "A linearizable read, at any node that can serve it within 10 seconds.")
+    @StepDoc(order = 8, value = "A linearizable read, at any node that can serve it within 10 seconds.")
     @Then("{client} reads {string} = {string}")
     public void reads(Actor client, String key, String value) {
         Expect.that(client, TheKeyValue.of(key, ClusterRequests.TIMEOUT), is(value));
@@ -117,8 +111,7 @@ public final class KvSteps {
 
     @StepDoc(order = 13, value = "Repeats the read at one node.")
     @Then("within {limit} {client} reads {string} = {string} at {turtle}")
-    public void eventuallyReadsAt(
-            Duration limit, Actor client, String key, String value, NodeSpec turtle) {
+    public void eventuallyReadsAt(Duration limit, Actor client, String key, String value, NodeSpec turtle) {
         Expect.within(limit, client, TheKeyValue.at(turtle, RangeQuery.of(key)), is(value));
     }
 
@@ -131,9 +124,7 @@ public final class KvSteps {
 
     @StepDoc(
             order = 15,
-            value =
-                    "No acknowledged write of the client is lost, apart from those whose lease has"
-                            + " ended.")
+            value = "No acknowledged write of the client is lost, apart from those whose lease has" + " ended.")
     @Then("within {limit} everything that {client} put is readable at every turtle")
     public void nothingIsLost(Duration limit, Actor client) {
         Expect.within(limit, client, TheWrites.lostFrom(theLab().turtles()), is(empty()));

@@ -27,19 +27,13 @@ public final class LabSteps {
     private static final int MAX_NODES = 9;
     private static final int LOG_LINES = 50;
 
-    @StepDoc(
-            order = 1,
-            value = "Begins a scenario with a lab of the configured size, or with the running lab.")
+    @StepDoc(order = 1, value = "Begins a scenario with a lab of the configured size, or with the running lab.")
     @Given("a healthy lab")
     public void aHealthyLab() throws InterruptedException {
         ScenarioLabHolder.current().provide(RunSettings.current().lab().nodes().size());
     }
 
-    @StepDoc(
-            order = 2,
-            value =
-                    "The same with 1 to 9 nodes. It is skipped if the running lab has another"
-                            + " size.")
+    @StepDoc(order = 2, value = "The same with 1 to 9 nodes. It is skipped if the running lab has another" + " size.")
     @Given("a healthy lab of {int} turtle(s)")
     public void aHealthyLabOf(int turtles) throws InterruptedException {
         ScenarioLabHolder.current().provide(checked(turtles));
@@ -67,27 +61,21 @@ public final class LabSteps {
     @StepDoc(order = 6, value = "The node can serve a linearizable read.")
     @Then("within {limit} {turtle} is healthy")
     public void isHealthy(Duration limit, NodeSpec turtle) {
-        Expect.within(
-                limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.HEALTHY));
+        Expect.within(limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.HEALTHY));
     }
 
     @StepDoc(order = 7, value = "The node responds, but cannot serve a linearizable read.")
     @Then("within {limit} {turtle} is unhealthy")
     @And("within {limit} {turtle} answers that it is unhealthy")
     public void isUnhealthy(Duration limit, NodeSpec turtle) {
-        Expect.within(
-                limit,
-                theOperator(),
-                TheHealth.of(theLab().known(turtle)),
-                is(NodeHealth.UNHEALTHY));
+        Expect.within(limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.UNHEALTHY));
     }
 
     @StepDoc(order = 8, value = "The node's process has ended.")
     @Then("within {limit} {turtle} has exited")
     @And("within {limit} {turtle} has stopped by itself")
     public void hasExited(Duration limit, NodeSpec turtle) {
-        Expect.within(
-                limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.STOPPED));
+        Expect.within(limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.STOPPED));
     }
 
     @StepDoc(order = 9, value = "The end of the log of a node that has exited contains the text.")
@@ -95,29 +83,21 @@ public final class LabSteps {
     @And("its log says {string}")
     public void itsLogContains(String text) {
         var live = theLab().live();
-        var log =
-                theLab().turtles().stream()
-                        .filter(it -> live.process(it).isEmpty())
-                        .flatMap(it -> live.lastLogLines(it, LOG_LINES).stream())
-                        .collect(Collectors.joining("\n"));
-        Expect.that(
-                theOperator(),
-                Question.about("the log").answeredBy(_ -> log),
-                containsString(text));
+        var log = theLab().turtles().stream()
+                .filter(it -> live.process(it).isEmpty())
+                .flatMap(it -> live.lastLogLines(it, LOG_LINES).stream())
+                .collect(Collectors.joining("\n"));
+        Expect.that(theOperator(), Question.about("the log").answeredBy(_ -> log), containsString(text));
     }
 
-    @StepDoc(
-            order = 10,
-            value = "The last line of `etcdctl cluster-health`, such as \"cluster is degraded\".")
+    @StepDoc(order = 10, value = "The last line of `etcdctl cluster-health`, such as \"cluster is degraded\".")
     @Then("within {limit} the v2 health check reports {string}")
     @And("within {limit} labctl says {string}")
     public void theHealthCheckReports(Duration limit, String summary) {
         Expect.within(limit, theOperator(), TheHealthSummary.ofLabctl(), is(summary));
     }
 
-    @StepDoc(
-            order = 11,
-            value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
+    @StepDoc(order = 11, value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
     @When("{duration} pass(es)")
     @When("I wait {duration}")
     public void timePasses(Duration length) throws InterruptedException {

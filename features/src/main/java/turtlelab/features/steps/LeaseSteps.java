@@ -28,8 +28,7 @@ public final class LeaseSteps {
     @StepDoc(order = 2, value = "Attaches two keys to one lease.")
     @Given("{client} has put {string} and {string} under a lease of {int} seconds")
     public void hasPutTwoKeys(Actor client, String one, String other, int seconds) {
-        client.attemptsTo(
-                UseALease.of(Duration.ofSeconds(seconds), Map.of(one, "here", other, "here")));
+        client.attemptsTo(UseALease.of(Duration.ofSeconds(seconds), Map.of(one, "here", other, "here")));
     }
 
     @StepDoc(order = 3, value = "Sends keepalives in the background.")
@@ -51,24 +50,18 @@ public final class LeaseSteps {
         client.attemptsTo(UseALease.revoked());
     }
 
-    @StepDoc(
-            order = 6,
-            value = "Every read during this time finds both keys, and at least one succeeds.")
+    @StepDoc(order = 6, value = "Every read during this time finds both keys, and at least one succeeds.")
     @Then("for {duration} {string} and {string} exist")
     @And("for {duration} {string} and {string} stay")
     public void exist(Duration length, String one, String other) {
         Expect.that(theOperator(), TheKeys.stay(List.of(one, other), length), is(true));
     }
 
-    @StepDoc(
-            order = 7,
-            value = "Both keys have existed and are deleted, and no read finds only one.")
+    @StepDoc(order = 7, value = "Both keys have existed and are deleted, and no read finds only one.")
     @Then("within {limit} {string} and {string} are gone together")
     public void areGone(Duration limit, String one, String other) {
         var keys = List.of(one, other);
-        Waits.inTime(
-                limit,
-                () -> Expect.that(theOperator(), TheKeys.disappearTogether(keys, limit), is(true)));
+        Waits.inTime(limit, () -> Expect.that(theOperator(), TheKeys.disappearTogether(keys, limit), is(true)));
         Expect.that(theOperator(), TheKeys.haveExisted(keys), is(true));
     }
 }

@@ -55,9 +55,7 @@ public final class LockSteps {
         client.attemptsTo(UseALock.released());
     }
 
-    @StepDoc(
-            order = 6,
-            value = "Kills a client that holds a lock with a TTL, so that its lease must expire.")
+    @StepDoc(order = 6, value = "Kills a client that holds a lock with a TTL, so that its lease must expire.")
     @When("{client} crashes")
     @And("{client} dies")
     public void crashes(Actor client) {

@@ -54,9 +54,7 @@ public final class MemberSteps {
     @StepDoc(order = 6, value = "Kills the node, and deletes its data.")
     @Given("{turtle} has lost its disk")
     public void hasLostItsDisk(NodeSpec turtle) {
-        change(
-                InjectFaults.with(FaultSpec.parse("kill " + turtle.name())),
-                ChangeMembers.byWiping(turtle));
+        change(InjectFaults.with(FaultSpec.parse("kill " + turtle.name())), ChangeMembers.byWiping(turtle));
     }
 
     @StepDoc(order = 7, value = "Does not wait for it, since it may refuse to start.")
@@ -80,11 +78,9 @@ public final class MemberSteps {
     @Then("the cluster has {int} voting members")
     public void hasVoters(int count) {
         var members = theLab().operator().call(GatewayCluster::members);
-        long voters = members.stream().filter(it -> it.started() && !it.learner()).count();
-        Expect.that(
-                theOperator(),
-                Question.about("the number of voters").answeredBy(_ -> voters),
-                is((long) count));
+        long voters =
+                members.stream().filter(it -> it.started() && !it.learner()).count();
+        Expect.that(theOperator(), Question.about("the number of voters").answeredBy(_ -> voters), is((long) count));
     }
 
     private static void change(Performable... tasks) {

@@ -33,9 +33,8 @@ public final class OutputSteps {
 
     @StepDoc(
             order = 4,
-            value =
-                    "Only output counts since the latest step that injected a fault, or paused,"
-                            + " stopped or restarted a node or process.")
+            value = "Only output counts since the latest step that injected a fault, or paused,"
+                    + " stopped or restarted a node or process.")
     @Then("within {limit} the process {process} prints {string} since the last fault")
     public void printsSinceFault(Duration limit, String name, String text) {
         printsTimesSinceFault(limit, name, text, 1);
@@ -48,9 +47,7 @@ public final class OutputSteps {
     }
 
     @StepDoc(order = 6, value = "The same by regular expression.")
-    @Then(
-            "within {limit} the process {process} prints a line matching {string} since the last"
-                    + " fault")
+    @Then("within {limit} the process {process} prints a line matching {string} since the last" + " fault")
     public void printsMatchSinceFault(Duration limit, String name, String regex) {
         ProcessChecks.printsMatch(commands().outputSinceFault(name), limit, regex);
     }
@@ -77,35 +74,28 @@ public final class OutputSteps {
 
     @StepDoc(
             order = 10,
-            value =
-                    "Counts the running processes whose output has the first text, and after it not"
-                            + " the second.")
-    @Then(
-            "within {limit} exactly one of the processes {processes} last printed {string} rather"
-                    + " than {string}")
+            value = "Counts the running processes whose output has the first text, and after it not" + " the second.")
+    @Then("within {limit} exactly one of the processes {processes} last printed {string} rather" + " than {string}")
     public void exactlyOne(Duration limit, List<String> names, String entered, String left) {
         Expect.within(
                 limit,
                 theOperator(),
-                Question.about("the processes in that state")
-                        .answeredBy(_ -> inState(names, entered, left)),
+                Question.about("the processes in that state").answeredBy(_ -> inState(names, entered, left)),
                 hasSize(1));
     }
 
     private static List<String> inState(List<String> names, String entered, String left) {
         return names.stream()
                 .distinct()
-                .filter(
-                        name -> {
-                            var text = output(name).text();
-                            int lead = endOfLast(entered, text) - endOfLast(left, text);
-                            // One text may end with the other, as "not leading" does with
-                            // "leading".
-                            return commands().named(name).isRunning()
-                                    && text.contains(entered)
-                                    && (lead > 0
-                                            || (lead == 0 && entered.length() > left.length()));
-                        })
+                .filter(name -> {
+                    var text = output(name).text();
+                    int lead = endOfLast(entered, text) - endOfLast(left, text);
+                    // One text may end with the other, as "not leading" does with
+                    // "leading".
+                    return commands().named(name).isRunning()
+                            && text.contains(entered)
+                            && (lead > 0 || (lead == 0 && entered.length() > left.length()));
+                })
                 .toList();
     }
 

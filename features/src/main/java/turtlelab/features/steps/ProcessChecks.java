@@ -14,18 +14,12 @@ final class ProcessChecks {
 
     static void exitCode(ProcessGroup process, Duration limit, Matcher<Integer> expected) {
         var output = process.outputFrom(0);
-        Waits.inTime(
-                limit,
-                () -> {
-                    int code =
-                            process.await(limit)
-                                    .orElseThrow(() -> output.failure("it is still running"));
-                    if (!expected.matches(code)) {
-                        throw output.failure(
-                                "expected an exit code that %s, but it was %d"
-                                        .formatted(expected, code));
-                    }
-                });
+        Waits.inTime(limit, () -> {
+            int code = process.await(limit).orElseThrow(() -> output.failure("it is still running"));
+            if (!expected.matches(code)) {
+                throw output.failure("expected an exit code that %s, but it was %d".formatted(expected, code));
+            }
+        });
     }
 
     static void isRunning(ProcessGroup process) {
@@ -37,16 +31,14 @@ final class ProcessChecks {
 
     static void prints(ProcessOutput output, Duration limit, String text, int times) {
         if (text.isEmpty() || times < 1) {
-            throw new IllegalArgumentException(
-                    "this step would always pass: name a text, at least once");
+            throw new IllegalArgumentException("this step would always pass: name a text, at least once");
         }
         var literal = Pattern.compile(text, Pattern.LITERAL);
         await(
                 output,
                 limit,
                 it -> literal.matcher(it).results().limit(times).count() == times,
-                "the output does not contain \"%s\"%s"
-                        .formatted(text, times == 1 ? "" : " " + times + " times"));
+                "the output does not contain \"%s\"%s".formatted(text, times == 1 ? "" : " " + times + " times"));
     }
 
     static void printsMatch(ProcessOutput output, Duration limit, String regex) {
@@ -54,15 +46,12 @@ final class ProcessChecks {
         await(output, limit, it -> it.lines().anyMatch(isMatch), "no line matches " + regex);
     }
 
-    private static void await(
-            ProcessOutput output, Duration limit, Predicate<String> wanted, String problem) {
-        Waits.inTime(
-                limit,
-                () -> {
-                    if (!Waits.until(limit, () -> wanted.test(output.text()))) {
-                        throw output.failure(problem);
-                    }
-                });
+    private static void await(ProcessOutput output, Duration limit, Predicate<String> wanted, String problem) {
+        Waits.inTime(limit, () -> {
+            if (!Waits.until(limit, () -> wanted.test(output.text()))) {
+                throw output.failure(problem);
+            }
+        });
     }
 
     /** Fails if the text is in the output, or appears during this time. */

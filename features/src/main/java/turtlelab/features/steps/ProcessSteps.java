@@ -20,9 +20,8 @@ public final class ProcessSteps {
 
     @StepDoc(
             order = 1,
-            value =
-                    "Starts it like a command, with endpoints of its own, under a name of your"
-                            + " choice. It is killed at the end of the scenario.")
+            value = "Starts it like a command, with endpoints of its own, under a name of your"
+                    + " choice. It is killed at the end of the scenario.")
     @When("I start {string} as {process}")
     public void start(String script, String name) {
         commands().start(name, script);
@@ -56,9 +55,7 @@ public final class ProcessSteps {
         end(name, Signal.KILL, "killed").close();
     }
 
-    @StepDoc(
-            order = 6,
-            value = "Kills it if it runs, and starts its command again with empty output.")
+    @StepDoc(order = 6, value = "Kills it if it runs, and starts its command again with empty output.")
     @When("the process {process} is restarted")
     public void isRestarted(String name) {
         commands().markFault();
@@ -72,9 +69,7 @@ public final class ProcessSteps {
         ProcessChecks.isRunning(commands().named(name).group());
     }
 
-    @StepDoc(
-            order = 8,
-            value = "Waits for its exit code. An exit that no step causes or checks is a warning.")
+    @StepDoc(order = 8, value = "Waits for its exit code. An exit that no step causes or checks is a warning.")
     @Then("within {limit} the process {process} exits with {int}")
     public void exitsWith(Duration limit, String name, int code) {
         ProcessChecks.exitCode(commands().named(name).group(), limit, is(code));

@@ -60,18 +60,15 @@ public final class ScenarioHooks {
         var lab = RunSettings.current().lab();
         var capabilities = Drivers.open(lab.driver(), Path.of("")).capabilities();
         for (var tag : scenario.getSourceTagNames()) {
-            boolean isMet =
-                    switch (tag) {
-                        case "@only-local" -> lab.driver().equals(LocalDriver.NAME);
-                        case "@only-turtled" -> lab.engine() == Engine.TURTLED;
-                        default ->
-                                Stream.of(DriverCapability.values())
-                                        .filter(it -> tag.equals(tagOf(it)))
-                                        .allMatch(capabilities::contains);
-                    };
-            Skip.unless(
-                    isMet,
-                    "%s, and the lab is %s on %s".formatted(tag, lab.engine(), lab.driver()));
+            boolean isMet = switch (tag) {
+                case "@only-local" -> lab.driver().equals(LocalDriver.NAME);
+                case "@only-turtled" -> lab.engine() == Engine.TURTLED;
+                default ->
+                    Stream.of(DriverCapability.values())
+                            .filter(it -> tag.equals(tagOf(it)))
+                            .allMatch(capabilities::contains);
+            };
+            Skip.unless(isMet, "%s, and the lab is %s on %s".formatted(tag, lab.engine(), lab.driver()));
         }
     }
 
@@ -86,31 +83,24 @@ public final class ScenarioHooks {
         hasSlot = true;
         var settings = RunSettings.current();
         var uri = scenario.getUri();
-        var folder =
-                "file".equals(uri.getScheme())
-                        ? Path.of(uri).resolveSibling("")
-                        : settings.session().folder();
-        OnStage.setTheStage(
-                Cast.whereEveryoneCan(
-                        actor -> {
-                            var api =
-                                    new UseTheApi(
-                                            holder,
-                                            Login.parse(settings.session().context().login()));
-                            actor.can(new RunTheLab(holder))
-                                    .can(api)
-                                    .can(new UseTheV2Api(holder))
-                                    .can(new UseATerminal(holder, api))
-                                    .can(new RunCommands(holder, folder));
-                        }));
+        var folder = "file".equals(uri.getScheme())
+                ? Path.of(uri).resolveSibling("")
+                : settings.session().folder();
+        OnStage.setTheStage(Cast.whereEveryoneCan(actor -> {
+            var api = new UseTheApi(
+                    holder, Login.parse(settings.session().context().login()));
+            actor.can(new RunTheLab(holder))
+                    .can(api)
+                    .can(new UseTheV2Api(holder))
+                    .can(new UseATerminal(holder, api))
+                    .can(new RunCommands(holder, folder));
+        }));
     }
 
     /** Steps from a user's jar find the lab in system properties. */
     @BeforeStep
     public void publishVariables() {
-        ScenarioLabHolder.current()
-                .labIfAny()
-                .ifPresent(it -> it.variables().forEach(System::setProperty));
+        ScenarioLabHolder.current().labIfAny().ifPresent(it -> it.variables().forEach(System::setProperty));
     }
 
     /** A scenario whose steps have passed can still have lost a process. */

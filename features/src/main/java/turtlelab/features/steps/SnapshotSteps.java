@@ -36,9 +36,7 @@ public final class SnapshotSteps {
 
     @StepDoc(
             order = 2,
-            value =
-                    "Replaces the cluster by a new one with the snapshot's data, on the same"
-                            + " addresses.")
+            value = "Replaces the cluster by a new one with the snapshot's data, on the same" + " addresses.")
     @When("the lab is restored from the snapshot")
     public void isRestored() {
         restore(snapshot());
@@ -63,12 +61,7 @@ public final class SnapshotSteps {
     private static void restore(Path file) {
         theLab().changeForGood("restoring a snapshot");
         var driver = theLab().live().driver();
-        Skip.unless(
-                !driver.hasInstalledDaemon(),
-                "restoring a snapshot needs the driver local or netns");
-        theOperator()
-                .attemptsTo(
-                        LabOperation.task(
-                                "{0} restores the snapshot", lab -> lab.restoreFrom(file)));
+        Skip.unless(!driver.hasInstalledDaemon(), "restoring a snapshot needs the driver local or netns");
+        theOperator().attemptsTo(LabOperation.task("{0} restores the snapshot", lab -> lab.restoreFrom(file)));
     }
 }

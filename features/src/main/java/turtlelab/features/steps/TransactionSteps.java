@@ -29,21 +29,14 @@ public final class TransactionSteps {
 
     @StepDoc(
             order = 3,
-            value =
-                    "Takes a table of operation, key and value. The operations are `if`, `if"
-                            + " missing`, `put` and `delete`.")
+            value = "Takes a table of operation, key and value. The operations are `if`, `if"
+                    + " missing`, `put` and `delete`.")
     @When("{client} commits the transaction:")
     public void commits(Actor client, DataTable table) {
         if (table.width() != 3) {
-            throw new IllegalArgumentException(
-                    "the table needs three columns: operation, key and value");
+            throw new IllegalArgumentException("the table needs three columns: operation, key and value");
         }
-        var rows =
-                table.cells().stream()
-                        .map(
-                                it ->
-                                        new CommitTransaction.Row(
-                                                cell(it, 0), cell(it, 1), cell(it, 2)));
+        var rows = table.cells().stream().map(it -> new CommitTransaction.Row(cell(it, 0), cell(it, 1), cell(it, 2)));
         client.attemptsTo(CommitTransaction.of(rows.toList()));
     }
 
@@ -70,9 +63,6 @@ public final class TransactionSteps {
 
     private static Question<String> outcome() {
         return Question.about(CommitTransaction.OUTCOME)
-                .answeredBy(
-                        it ->
-                                Objects.requireNonNullElse(
-                                        it.recall(CommitTransaction.OUTCOME), "no transaction"));
+                .answeredBy(it -> Objects.requireNonNullElse(it.recall(CommitTransaction.OUTCOME), "no transaction"));
     }
 }

@@ -20,9 +20,7 @@ import turtlelab.features.tasks.WatchKeys;
 @StepDoc("Watches")
 public final class WatchSteps {
 
-    @StepDoc(
-            order = 1,
-            value = "Starts a prefix watch, which resumes at another node if its own fails.")
+    @StepDoc(order = 1, value = "Starts a prefix watch, which resumes at another node if its own fails.")
     @Given("{client} watches everything under {string}")
     public void watches(Actor client, String prefix) {
         client.attemptsTo(WatchKeys.fromNow(prefix));
@@ -53,9 +51,7 @@ public final class WatchSteps {
 
     @StepDoc(
             order = 5,
-            value =
-                    "One event for each put since the watch's first revision. Not for keys that"
-                            + " were deleted.")
+            value = "One event for each put since the watch's first revision. Not for keys that" + " were deleted.")
     @Then("within {limit} {client} has received every put under {string}, once and in order")
     @And("within {limit} {client} has been told all changes under {string}, each once and in order")
     public void receivesAllEvents(Duration limit, Actor client, String prefix) {
@@ -67,9 +63,6 @@ public final class WatchSteps {
     @And("within {limit} {client} is told that the past has been compacted")
     public void receivesCompactionError(Duration limit, Actor client) {
         Expect.within(
-                limit,
-                client,
-                TheWatchEvents.asPrinted(),
-                containsString("required revision has been compacted"));
+                limit, client, TheWatchEvents.asPrinted(), containsString("required revision has been compacted"));
     }
 }

@@ -12,49 +12,40 @@ public final class ChangeMembers {
     private ChangeMembers() {}
 
     public static Performable byAdding(NodeSpec turtle) {
-        return LabOperation.task(
-                "{0} adds the member " + turtle.name(),
-                lab -> new MembershipEditor(lab).add(turtle));
+        return LabOperation.task("{0} adds the member " + turtle.name(), lab -> new MembershipEditor(lab).add(turtle));
     }
 
     public static Performable byAddingALearner(NodeSpec turtle) {
         return LabOperation.task(
-                "{0} adds the learner " + turtle.name(),
-                lab -> new MembershipEditor(lab).addLearner(turtle));
+                "{0} adds the learner " + turtle.name(), lab -> new MembershipEditor(lab).addLearner(turtle));
     }
 
     public static Performable byPromoting(NodeSpec turtle) {
-        return LabOperation.task(
-                "{0} promotes " + turtle.name(), lab -> new MembershipEditor(lab).promote(turtle));
+        return LabOperation.task("{0} promotes " + turtle.name(), lab -> new MembershipEditor(lab).promote(turtle));
     }
 
     public static Performable byStarting(NodeSpec turtle) {
         return LabOperation.task(
-                "{0} starts the new member " + turtle.name(),
-                lab -> new MembershipEditor(lab).start(turtle));
+                "{0} starts the new member " + turtle.name(), lab -> new MembershipEditor(lab).start(turtle));
     }
 
     public static Performable byRemoving(NodeSpec turtle) {
         return LabOperation.task(
-                "{0} removes the member " + turtle.name(),
-                lab -> new MembershipEditor(lab).remove(turtle));
+                "{0} removes the member " + turtle.name(), lab -> new MembershipEditor(lab).remove(turtle));
     }
 
     /** Stops a node that is no longer a member, and removes it from the lab. */
     public static Performable byDeleting(NodeSpec turtle) {
-        return LabOperation.task(
-                "{0} deletes the node " + turtle.name(),
-                lab -> {
-                    if (lab.turtles().contains(turtle)) {
-                        lab.delete(turtle);
-                    }
-                });
+        return LabOperation.task("{0} deletes the node " + turtle.name(), lab -> {
+            if (lab.turtles().contains(turtle)) {
+                lab.delete(turtle);
+            }
+        });
     }
 
     public static Performable byWiping(NodeSpec turtle) {
         return LabOperation.task(
-                "{0} wipes the disk of " + turtle.name(),
-                lab -> new MembershipEditor(lab).wipe(turtle));
+                "{0} wipes the disk of " + turtle.name(), lab -> new MembershipEditor(lab).wipe(turtle));
     }
 
     public static Performable byForgetting(NodeSpec turtle) {

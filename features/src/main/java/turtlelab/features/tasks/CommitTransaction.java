@@ -24,8 +24,7 @@ public final class CommitTransaction {
         public Row {
             if (!List.of("if", "if missing", "put", "delete").contains(operation)) {
                 throw new IllegalArgumentException(
-                        "'%s': a row begins with if, if missing, put or delete"
-                                .formatted(operation));
+                        "'%s': a row begins with if, if missing, put or delete".formatted(operation));
             }
         }
 

@@ -18,13 +18,11 @@ public final class InjectFaults {
     private InjectFaults() {}
 
     public static Performable with(FaultSpec fault) {
-        return Task.where(
-                "{0} injects the fault " + fault.spelling(),
-                (Actor actor) -> {
-                    RunCommands.as(actor).markFault();
-                    Waits.run(() -> RunTheLab.as(actor).lab().inject(fault));
-                    RunCommands.as(actor).requireNoBypass();
-                });
+        return Task.where("{0} injects the fault " + fault.spelling(), (Actor actor) -> {
+            RunCommands.as(actor).markFault();
+            Waits.run(() -> RunTheLab.as(actor).lab().inject(fault));
+            RunCommands.as(actor).requireNoBypass();
+        });
     }
 
     public static Performable healAll() {
@@ -32,29 +30,23 @@ public final class InjectFaults {
     }
 
     public static Performable byStopping(NodeSpec turtle) {
-        return LabOperation.task(
-                "{0} stops " + turtle.name(),
-                lab -> {
-                    lab.stop(List.of(lab.live().lab().node(turtle.name())));
-                    lab.timeline().add("stopped: " + turtle.name());
-                });
+        return LabOperation.task("{0} stops " + turtle.name(), lab -> {
+            lab.stop(List.of(lab.live().lab().node(turtle.name())));
+            lab.timeline().add("stopped: " + turtle.name());
+        });
     }
 
     public static Performable byStarting(NodeSpec turtle) {
-        return LabOperation.task(
-                "{0} starts " + turtle.name(),
-                lab -> {
-                    lab.start(List.of(lab.live().lab().node(turtle.name())));
-                    lab.timeline().add("started: " + turtle.name());
-                });
+        return LabOperation.task("{0} starts " + turtle.name(), lab -> {
+            lab.start(List.of(lab.live().lab().node(turtle.name())));
+            lab.timeline().add("started: " + turtle.name());
+        });
     }
 
     public static Performable byResuming(NodeSpec turtle) {
-        return LabOperation.task(
-                "{0} resumes " + turtle.name(),
-                lab -> {
-                    new PauseFault(lab.live(), lab.live().lab().node(turtle.name())).heal();
-                    lab.timeline().add("resumed: " + turtle.name());
-                });
+        return LabOperation.task("{0} resumes " + turtle.name(), lab -> {
+            new PauseFault(lab.live(), lab.live().lab().node(turtle.name())).heal();
+            lab.timeline().add("resumed: " + turtle.name());
+        });
     }
 }

@@ -14,6 +14,8 @@ public interface LabOperation {
     /** The operation as a task; {@code {0}} in the title stands for the actor. */
     static Performable task(String title, LabOperation operation) {
         return Task.where(
-                title, (Actor actor) -> Waits.run(() -> operation.run(RunTheLab.as(actor).lab())));
+                title,
+                (Actor actor) ->
+                        Waits.run(() -> operation.run(RunTheLab.as(actor).lab())));
     }
 }

@@ -24,16 +24,9 @@ public final class ManageUsers {
     public static Performable byGranting(String user, String access, String prefix) {
         return LabOperation.task(
                 "{0} grants a permission",
-                lab ->
-                        lab.operator()
-                                .update(
-                                        it ->
-                                                it.accounts()
-                                                        .grantPermission(
-                                                                user,
-                                                                RemoteAccounts.Access.valueOf(
-                                                                        access),
-                                                                prefix)));
+                lab -> lab.operator()
+                        .update(it ->
+                                it.accounts().grantPermission(user, RemoteAccounts.Access.valueOf(access), prefix)));
     }
 
     /** Adds root with a random password, which the operator and commands use from then on. */

@@ -29,32 +29,23 @@ public record PutValue(String key, String value) {
      * Tries once at the node that is first to serve a read; returns whether it was acknowledged.
      */
     public Question<Boolean> isAcknowledged() {
-        return Question.about("whether the put is acknowledged")
-                .answeredBy(
-                        actor -> {
-                            var api = UseTheApi.as(actor);
-                            api.beforePut(key);
-                            var _ =
-                                    ClusterRequests.expect(
-                                            api.at(api.requests().healthyNode(Duration.ZERO))
-                                                    .put(key, value));
-                            api.remember(key, value, 0);
-                            return true;
-                        });
+        return Question.about("whether the put is acknowledged").answeredBy(actor -> {
+            var api = UseTheApi.as(actor);
+            api.beforePut(key);
+            var _ = ClusterRequests.expect(
+                    api.at(api.requests().healthyNode(Duration.ZERO)).put(key, value));
+            api.remember(key, value, 0);
+            return true;
+        });
     }
 
     /** Tries once at this node, and does not fail. */
     public Performable at(NodeSpec turtle) {
-        return Task.where(
-                "{0} tries a put at " + turtle.name(),
-                (Actor actor) -> {
-                    var api = UseTheApi.as(actor);
-                    api.beforePut(key);
-                    api.at(turtle)
-                            .put(key, value)
-                            .toOptional()
-                            .ifPresent(_ -> api.remember(key, value, 0));
-                });
+        return Task.where("{0} tries a put at " + turtle.name(), (Actor actor) -> {
+            var api = UseTheApi.as(actor);
+            api.beforePut(key);
+            api.at(turtle).put(key, value).toOptional().ifPresent(_ -> api.remember(key, value, 0));
+        });
     }
 
     /** Deletes a key, with retries. */

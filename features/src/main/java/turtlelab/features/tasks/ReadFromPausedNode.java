@@ -20,20 +20,18 @@ public final class ReadFromPausedNode {
     private ReadFromPausedNode() {}
 
     public static Performable of(String key, NodeSpec turtle) {
-        return Task.where(
-                "{0} reads at %s while it is paused".formatted(turtle.name()),
-                actor -> {
-                    var lab = RunTheLab.as(actor).lab();
-                    Callable<String> question =
-                            () -> TheKeyValue.at(turtle, RangeQuery.of(key)).answeredBy(actor);
-                    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                        var answer = threads.submit(question);
-                        new PauseFault(lab.live(), turtle).heal();
-                        lab.timeline().add("resumed: " + turtle.name());
-                        var _ = answer.get(); // the actor remembers it
-                    } catch (InterruptedException | ExecutionException e) {
-                        throw new IllegalStateException(e);
-                    }
-                });
+        return Task.where("{0} reads at %s while it is paused".formatted(turtle.name()), actor -> {
+            var lab = RunTheLab.as(actor).lab();
+            Callable<String> question =
+                    () -> TheKeyValue.at(turtle, RangeQuery.of(key)).answeredBy(actor);
+            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                var answer = threads.submit(question);
+                new PauseFault(lab.live(), turtle).heal();
+                lab.timeline().add("resumed: " + turtle.name());
+                var _ = answer.get(); // the actor remembers it
+            } catch (InterruptedException | ExecutionException e) {
+                throw new IllegalStateException(e);
+            }
+        });
     }
 }

@@ -15,18 +15,15 @@ public final class UseALease {
 
     /** Grants a lease, and puts these keys with it. */
     public static Performable of(Duration ttl, Map<String, String> values) {
-        return Task.where(
-                "{0} grants a lease of %d s, and attaches keys".formatted(ttl.toSeconds()),
-                (Actor actor) -> {
-                    var api = UseTheApi.as(actor);
-                    values.keySet().forEach(api::beforePut);
-                    var cluster = api.requests();
-                    long lease = cluster.call(it -> it.keys().grant(ttl.toSeconds()));
-                    values.forEach(
-                            (key, value) -> cluster.update(it -> it.keys().put(key, value, lease)));
-                    values.forEach((key, value) -> api.remember(key, value, lease));
-                    UseATerminal.as(actor).rememberLease(Long.toHexString(lease));
-                });
+        return Task.where("{0} grants a lease of %d s, and attaches keys".formatted(ttl.toSeconds()), (Actor actor) -> {
+            var api = UseTheApi.as(actor);
+            values.keySet().forEach(api::beforePut);
+            var cluster = api.requests();
+            long lease = cluster.call(it -> it.keys().grant(ttl.toSeconds()));
+            values.forEach((key, value) -> cluster.update(it -> it.keys().put(key, value, lease)));
+            values.forEach((key, value) -> api.remember(key, value, lease));
+            UseATerminal.as(actor).rememberLease(Long.toHexString(lease));
+        });
     }
 
     public static Performable keptAlive() {
@@ -34,15 +31,16 @@ public final class UseALease {
                 "{0} keeps the lease alive",
                 actor -> {
                     var terminal = UseATerminal.as(actor);
-                    terminal.begin(
-                            UseATerminal.Task.KEEPALIVE, "lease", "keep-alive", terminal.lease());
+                    terminal.begin(UseATerminal.Task.KEEPALIVE, "lease", "keep-alive", terminal.lease());
                 });
     }
 
     public static Performable abandoned() {
         return Task.where(
                 "{0} stops the keepalives",
-                actor -> UseATerminal.as(actor).running(UseATerminal.Task.KEEPALIVE).stop());
+                actor -> UseATerminal.as(actor)
+                        .running(UseATerminal.Task.KEEPALIVE)
+                        .stop());
     }
 
     public static Performable revoked() {

@@ -12,9 +12,7 @@ public final class UseALock {
     private UseALock() {}
 
     public static Performable requested(String name) {
-        return Task.where(
-                "{0} requests a lock",
-                actor -> UseATerminal.as(actor).begin(LOCK, "lock", "--", name));
+        return Task.where("{0} requests a lock", actor -> UseATerminal.as(actor).begin(LOCK, "lock", "--", name));
     }
 
     /** Requests the lock from a separate process, which can be killed. */
@@ -22,17 +20,18 @@ public final class UseALock {
         var flag = "--ttl=" + ttl.toSeconds();
         return Task.where(
                 "{0} requests a lock",
-                actor ->
-                        UseATerminal.as(actor).beginInChildProcess(LOCK, "lock", flag, "--", name));
+                actor -> UseATerminal.as(actor).beginInChildProcess(LOCK, "lock", flag, "--", name));
     }
 
     public static Performable released() {
         return Task.where(
-                "{0} releases the lock", actor -> UseATerminal.as(actor).running(LOCK).stop());
+                "{0} releases the lock",
+                actor -> UseATerminal.as(actor).running(LOCK).stop());
     }
 
     /** Kills the requesting process, so it releases nothing. */
     public static Performable requesterKilled() {
-        return Task.where("{0} crashes", actor -> UseATerminal.as(actor).running(LOCK).kill());
+        return Task.where(
+                "{0} crashes", actor -> UseATerminal.as(actor).running(LOCK).kill());
     }
 }

@@ -50,21 +50,16 @@ public final class V2Tasks {
 
     /** Watches from the last change, which is in the past. */
     public static Performable askForTheLastChange(String key, NodeSpec turtle) {
-        return Task.where(
-                "{0} starts a v2 watch in the past at " + turtle.name(),
-                actor -> {
-                    var api = UseTheV2Api.as(actor);
-                    var node = api.send(turtle, "GET", key, "quorum=true").path("node");
-                    api.await(turtle, key, "&waitIndex=" + node.path("modifiedIndex").asLong());
-                });
+        return Task.where("{0} starts a v2 watch in the past at " + turtle.name(), actor -> {
+            var api = UseTheV2Api.as(actor);
+            var node = api.send(turtle, "GET", key, "quorum=true").path("node");
+            api.await(turtle, key, "&waitIndex=" + node.path("modifiedIndex").asLong());
+        });
     }
 
-    private static Performable send(
-            String what, NodeSpec turtle, String method, String key, String form) {
-        return Task.where(
-                "{0} %s at %s".formatted(what, turtle.name()),
-                actor -> {
-                    var _ = UseTheV2Api.as(actor).send(turtle, method, key, form);
-                });
+    private static Performable send(String what, NodeSpec turtle, String method, String key, String form) {
+        return Task.where("{0} %s at %s".formatted(what, turtle.name()), actor -> {
+            var _ = UseTheV2Api.as(actor).send(turtle, method, key, form);
+        });
     }
 }

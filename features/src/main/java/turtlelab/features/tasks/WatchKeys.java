@@ -16,8 +16,8 @@ public final class WatchKeys {
     public static Performable fromNow(String prefix) {
         return Task.where(
                 "{0} starts a watch",
-                (Actor actor) ->
-                        watch(actor, prefix, RunTheLab.as(actor).lab().operator().revision()));
+                (Actor actor) -> watch(
+                        actor, prefix, RunTheLab.as(actor).lab().operator().revision()));
     }
 
     public static Performable fromTheScenarioStart(String prefix) {
@@ -29,14 +29,7 @@ public final class WatchKeys {
     private static void watch(Actor actor, String prefix, long after) {
         actor.remember(TheWatchEvents.AFTER_REVISION, after);
         UseATerminal.as(actor)
-                .begin(
-                        UseATerminal.Task.WATCH,
-                        "watch",
-                        prefix,
-                        "--prefix",
-                        "--rev=" + (after + 1),
-                        "-w",
-                        "fields");
+                .begin(UseATerminal.Task.WATCH, "watch", prefix, "--prefix", "--rev=" + (after + 1), "-w", "fields");
     }
 
     /** Compacts up to the latest revision. */

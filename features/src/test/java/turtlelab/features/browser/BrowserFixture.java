@@ -49,9 +49,7 @@ final class BrowserFixture {
     }
 
     static synchronized Optional<ViewPage> pageIfAny() {
-        return Optional.ofNullable(present)
-                .filter(it -> it.chromium != null)
-                .map(BrowserFixture::page);
+        return Optional.ofNullable(present).filter(it -> it.chromium != null).map(BrowserFixture::page);
     }
 
     ViewedLab lab() {

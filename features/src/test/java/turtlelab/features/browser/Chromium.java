@@ -24,11 +24,10 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
     }
 
     static Chromium start() throws IOException {
-        var service =
-                new ChromeDriverService.Builder()
-                        .usingDriverExecutable(program("chromedriver").orElseThrow().toFile())
-                        .usingAnyFreePort()
-                        .build();
+        var service = new ChromeDriverService.Builder()
+                .usingDriverExecutable(program("chromedriver").orElseThrow().toFile())
+                .usingAnyFreePort()
+                .build();
         service.start();
         try {
             return new Chromium(service, new RemoteWebDriver(service.getUrl(), options(), false));
@@ -74,7 +73,8 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
         var logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
         logs.enable(LogType.PERFORMANCE, Level.INFO);
-        var options = new ChromeOptions().setBinary(program("chromium").orElseThrow().toFile());
+        var options =
+                new ChromeOptions().setBinary(program("chromium").orElseThrow().toFile());
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
         return options.addArguments(
                 "--headless",

@@ -37,13 +37,11 @@ public final class ClusterViewSteps {
 
     @When("she chooses the leader")
     public void choosesTheLeader() {
-        page().await(
-                        "one leads",
-                        () -> {
-                            var leader = page().leader();
-                            chosen = leader.orElse(chosen);
-                            return leader.isPresent();
-                        });
+        page().await("one leads", () -> {
+            var leader = page().leader();
+            chosen = leader.orElse(chosen);
+            return leader.isPresent();
+        });
         page().choose(chosen.name());
     }
 
@@ -83,13 +81,11 @@ public final class ClusterViewSteps {
 
     @Then("the arrow key leads her back to when the old leader led")
     public void goesBack() {
-        page().await(
-                        "the old leader is seen again",
-                        () -> {
-                            page().pressKey(Keys.ARROW_LEFT);
-                            page().awaitText("#corner", "ago");
-                            return page().leader().filter(chosen::equals).isPresent();
-                        });
+        page().await("the old leader is seen again", () -> {
+            page().pressKey(Keys.ARROW_LEFT);
+            page().awaitText("#corner", "ago");
+            return page().leader().filter(chosen::equals).isPresent();
+        });
     }
 
     @Then("{int} link(s) is/are shown as cut")
@@ -101,10 +97,9 @@ public final class ClusterViewSteps {
     public void isAlone() {
         page().await(
                         "it is alone",
-                        () ->
-                                page().turtles().stream()
-                                        .filter(it -> it.startsWith(chosen.name() + ","))
-                                        .anyMatch(it -> it.contains(", unhealthy")));
+                        () -> page().turtles().stream()
+                                .filter(it -> it.startsWith(chosen.name() + ","))
+                                .anyMatch(it -> it.contains(", unhealthy")));
     }
 
     @When("she puts {string} = {string} at the leader")
@@ -124,12 +119,10 @@ public final class ClusterViewSteps {
     @Then("a get of {string} answers {string}")
     public void gets(String key, String answer) {
         page().fill("#key", key);
-        page().await(
-                        "the get is answered",
-                        () -> {
-                            page().pressNow("Get");
-                            return page().isDone("#answer");
-                        });
+        page().await("the get is answered", () -> {
+            page().pressNow("Get");
+            return page().isDone("#answer");
+        });
         assertThat(page().text("#answer p")).isEqualToNormalizingWhitespace(answer);
     }
 
@@ -162,11 +155,7 @@ public final class ClusterViewSteps {
 
     @When("she lets one message after the other go until a vote is granted")
     public void stepsToAVote() {
-        stepUntil(
-                () ->
-                        page().text("#arrows .held .spoken")
-                                .lines()
-                                .anyMatch(ClusterViewSteps::isAVote));
+        stepUntil(() -> page().text("#arrows .held .spoken").lines().anyMatch(ClusterViewSteps::isAVote));
     }
 
     @When("she lets one message after the other go until one has {string}")
@@ -203,13 +192,11 @@ public final class ClusterViewSteps {
     /** Returns the message that it delivered, if any. One of a killed node may vanish meanwhile. */
     private static String pressNextStep() {
         var first = new AtomicReference<>("");
-        page().await(
-                        "a button for the next step",
-                        () -> {
-                            first.set(page().firstHeld());
-                            page().pressNow(first.get().isEmpty() ? "Advance time" : "Deliver");
-                            return true;
-                        });
+        page().await("a button for the next step", () -> {
+            first.set(page().firstHeld());
+            page().pressNow(first.get().isEmpty() ? "Advance time" : "Deliver");
+            return true;
+        });
         return first.get();
     }
 

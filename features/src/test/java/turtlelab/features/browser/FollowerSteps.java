@@ -16,15 +16,13 @@ public final class FollowerSteps {
 
     @When("she chooses a follower")
     public void choosesAFollower() {
-        page().await(
-                        "one follows",
-                        () -> {
-                            page().turtles().stream()
-                                    .filter(it -> it.contains(", follower"))
-                                    .findFirst()
-                                    .ifPresent(it -> chosen = it.substring(0, it.indexOf(',')));
-                            return !chosen.isEmpty();
-                        });
+        page().await("one follows", () -> {
+            page().turtles().stream()
+                    .filter(it -> it.contains(", follower"))
+                    .findFirst()
+                    .ifPresent(it -> chosen = it.substring(0, it.indexOf(',')));
+            return !chosen.isEmpty();
+        });
         page().choose(chosen);
     }
 
@@ -35,11 +33,9 @@ public final class FollowerSteps {
 
     @Then("{string} makes it {string}")
     public void makesIt(String label, String state) {
-        BooleanSupplier isSo =
-                () ->
-                        page().turtles().stream()
-                                .filter(it -> it.startsWith(chosen + ","))
-                                .anyMatch(it -> it.contains(", " + state));
+        BooleanSupplier isSo = () -> page().turtles().stream()
+                .filter(it -> it.startsWith(chosen + ","))
+                .anyMatch(it -> it.contains(", " + state));
         page().await(label + " is done", () -> isSo.getAsBoolean() || tries(label));
         page().await(chosen + " is " + state, isSo);
     }
@@ -47,25 +43,21 @@ public final class FollowerSteps {
     /** The leader may change before the view shows it, so retries stop only when the view does. */
     @Then("{string} makes it the leader")
     public void makesItLead(String label) {
-        page().await(
-                        chosen + " leads",
-                        () -> {
-                            if (!leads()) {
-                                tries(label);
-                            }
-                            return leads();
-                        });
+        page().await(chosen + " leads", () -> {
+            if (!leads()) {
+                tries(label);
+            }
+            return leads();
+        });
     }
 
     @When("she cuts it from one other turtle")
     public void cutsALink() {
-        page().await(
-                        "the cut is done",
-                        () -> {
-                            var last = By.cssSelector("#deeds option:last-child");
-                            page().driver().findElement(last).click();
-                            return page().confirm();
-                        });
+        page().await("the cut is done", () -> {
+            var last = By.cssSelector("#deeds option:last-child");
+            page().driver().findElement(last).click();
+            return page().confirm();
+        });
     }
 
     private boolean leads() {

@@ -39,8 +39,7 @@ public final class HostedClassSteps {
 
     @Given("a trainer hosts a class in another network namespace")
     public void hosts() throws IOException, InterruptedException {
-        Assumptions.assumeTrue(
-                System.getProperty("user.name").equals("root"), "skipped: namespaces need root");
+        Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "skipped: namespaces need root");
         BrowserFixture.clear();
         var folder = Files.createTempDirectory("class");
         cleanups.push(() -> FileTree.remove(folder));
@@ -49,11 +48,7 @@ public final class HostedClassSteps {
         ip("link add class0 type veth peer name class1 netns " + NAMESPACE);
         ip("addr add 10.87.0.2/30 dev class0");
         ip("link set class0 up");
-        for (var it :
-                List.of(
-                        "addr add " + SERVER + "/30 dev class1",
-                        "link set class1 up",
-                        "link set lo up")) {
+        for (var it : List.of("addr add " + SERVER + "/30 dev class1", "link set class1 up", "link set lo up")) {
             ip("-n " + NAMESPACE + " " + it);
         }
         var serve = "labctl room serve --no-open --host-labs --agenda half-day --listen " + SERVER;
@@ -107,9 +102,7 @@ public final class HostedClassSteps {
         page.fill("#line", line + Keys.ENTER);
         page.await(
                 line + " has run",
-                () ->
-                        page.count("#transcript .typed") > before
-                                && page.count("#cancel[hidden]") == 1);
+                () -> page.count("#transcript .typed") > before && page.count("#cancel[hidden]") == 1);
     }
 
     @When("the participant types the commands of step {int}")
@@ -121,7 +114,10 @@ public final class HostedClassSteps {
 
     @When("the participant answers with what matches {string}")
     public void answers(String pattern) {
-        var found = Pattern.compile(pattern).matcher(page.text("#transcript")).results().toList();
+        var found = Pattern.compile(pattern)
+                .matcher(page.text("#transcript"))
+                .results()
+                .toList();
         types("labctl lesson answer " + found.getLast().group(1));
     }
 
@@ -136,9 +132,7 @@ public final class HostedClassSteps {
         page.fill("#line", begun + Keys.TAB);
         page.await(
                 whole,
-                () ->
-                        whole.equals(
-                                page.driver().findElement(By.id("line")).getDomProperty("value")));
+                () -> whole.equals(page.driver().findElement(By.id("line")).getDomProperty("value")));
     }
 
     @Then("the participant reads {string}")
@@ -161,8 +155,7 @@ public final class HostedClassSteps {
     @Then("the trainer sees {int} seats that are done, and opens the view of the last")
     public void trainerSees(int seats) throws IOException {
         openBrowser("Ada", host.trainersPage());
-        page.await(
-                "all are done", () -> page.text("#table").split("\\bdone\\b", -1).length > seats);
+        page.await("all are done", () -> page.text("#table").split("\\bdone\\b", -1).length > seats);
         Screenshots.save("hosted-room", page);
         var first = page.driver().getWindowHandle();
         page.click("#table button[value=view]", seats - 1);

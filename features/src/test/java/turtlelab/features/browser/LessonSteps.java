@@ -60,9 +60,7 @@ public final class LessonSteps {
         }
         for (int i = 0; i < page().count(".command"); i++) {
             page().click(".command > button", i);
-            page().await(
-                            "the command has run",
-                            () -> page().count(".output[data-kind=waiting]") == 0);
+            page().await("the command has run", () -> page().count(".output[data-kind=waiting]") == 0);
         }
         for (int i = 0; i < page().count("#choices button"); i++) {
             page().click("#choices button", i);

@@ -49,8 +49,7 @@ public final class PageSteps {
 
     @Then("all files of the page together have less than 300 kB")
     public void isSmall() {
-        var script =
-                """
+        var script = """
                 return performance.getEntries().filter((it) => it.initiatorType !== "fetch")
                   .reduce((sum, it) => sum + (it.decodedBodySize ?? 0), 0);
                 """;
@@ -62,10 +61,7 @@ public final class PageSteps {
         var own = "http://" + browserFixture().address().getAuthority() + "/";
         var chromium = browserFixture().chromium();
         assertThat(chromium.consoleErrors())
-                .allMatch(
-                        it ->
-                                it.startsWith(own + "events - Failed")
-                                        || it.startsWith(own + "console/poll - Failed"));
+                .allMatch(it -> it.startsWith(own + "events - Failed") || it.startsWith(own + "console/poll - Failed"));
         assertThat(chromium.requests())
                 .contains(own + "events")
                 .filteredOn(it -> it.startsWith("http") || it.startsWith("ws"))

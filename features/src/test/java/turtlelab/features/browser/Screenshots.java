@@ -35,9 +35,9 @@ final class Screenshots {
      * Saves {@code view-NAME.png} in the report directory and attaches it to the running scenario.
      */
     static void save(String name, ViewPage page) throws IOException {
-        var report =
-                Path.of(System.getProperty("serenity.outputDirectory", "target/site/serenity"));
-        var file = Files.createDirectories(report).resolve("view-" + name + ".png").toFile();
+        var report = Path.of(System.getProperty("serenity.outputDirectory", "target/site/serenity"));
+        var file =
+                Files.createDirectories(report).resolve("view-" + name + ".png").toFile();
         var taken = ImageIO.read(new ByteArrayInputStream(page.screenshot()));
         ImageIO.write(quantize(taken), "png", file);
         TestSession.addEvent(new StepStartedEvent(ExecutedStepDescription.withTitle(name)));
@@ -50,13 +50,10 @@ final class Screenshots {
         int height = full.getHeight();
         var pixels = full.getRGB(0, 0, width, height, null, 0, width);
         var palette = maxFrequent(pixels);
-        var model =
-                new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
+        var model = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
         var small = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
         var known = new HashMap<Integer, Integer>();
-        var indexes =
-                Arrays.stream(pixels)
-                        .map(pixel -> known.computeIfAbsent(pixel, it -> nearest(palette, it)));
+        var indexes = Arrays.stream(pixels).map(pixel -> known.computeIfAbsent(pixel, it -> nearest(palette, it)));
         small.getRaster().setPixels(0, 0, width, height, indexes.toArray());
         return small;
     }
@@ -68,7 +65,10 @@ final class Screenshots {
         counts.entrySet().stream()
                 .sorted(Map.Entry.<Integer, Integer>comparingByValue().reversed())
                 .forEach(it -> unlike.putIfAbsent(it.getKey() & COLOUR_MASK, it.getKey()));
-        return unlike.values().stream().limit(COLOURS).mapToInt(Integer::intValue).toArray();
+        return unlike.values().stream()
+                .limit(COLOURS)
+                .mapToInt(Integer::intValue)
+                .toArray();
     }
 
     private static int nearest(int[] palette, int pixel) {

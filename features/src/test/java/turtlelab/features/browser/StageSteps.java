@@ -27,11 +27,11 @@ public final class StageSteps {
     @When("she delivers {string}")
     public void delivers(String message) {
         var row = "#arrows .held[title^='%s']".formatted(message);
-        page().await(
-                        "the last move is done",
-                        () -> page().count("#time-answer[data-kind=waiting]") == 0);
+        page().await("the last move is done", () -> page().count("#time-answer[data-kind=waiting]") == 0);
         page().click(row + " button", 0);
-        assertThat(page().isDone("#time-answer")).as(() -> page().text("#time-answer")).isTrue();
+        assertThat(page().isDone("#time-answer"))
+                .as(() -> page().text("#time-answer"))
+                .isTrue();
     }
 
     @When("she delivers all messages until the stage announces {string}")
@@ -52,15 +52,11 @@ public final class StageSteps {
     public void logShows(String turtle, String text) {
         page().await(
                         turtle + " has " + text,
-                        () ->
-                                page().driver()
-                                        .findElement(
-                                                By.xpath(
-                                                        "//*[@id='logs']//tr[starts-with(th, '%s')]"
-                                                                .formatted(turtle)))
-                                        .getText()
-                                        .replaceAll("\\s+", " ")
-                                        .contains(text));
+                        () -> page().driver()
+                                .findElement(By.xpath("//*[@id='logs']//tr[starts-with(th, '%s')]".formatted(turtle)))
+                                .getText()
+                                .replaceAll("\\s+", " ")
+                                .contains(text));
     }
 
     @When("she confirms for the lesson")

@@ -13,31 +13,29 @@ import java.util.Objects;
 
 /** Steps for screen sizes and accessibility. */
 public final class UsabilitySteps {
-    private static final Map<String, String> PARTS =
-            Map.of(
-                    "the answer",
-                    "#answer p",
-                    "the latest event",
-                    "#moments li",
-                    "the logs",
-                    "#logs",
-                    "the graphs",
-                    "#graphs",
-                    "the task",
-                    "#intro",
-                    "the actions",
-                    "#hands",
-                    "the held message",
-                    "#arrows .held",
-                    "the explanation",
-                    "#explanation",
-                    "the announcement",
-                    "#announcements",
-                    "the overwritten entry",
-                    ".overwritten");
+    private static final Map<String, String> PARTS = Map.of(
+            "the answer",
+            "#answer p",
+            "the latest event",
+            "#moments li",
+            "the logs",
+            "#logs",
+            "the graphs",
+            "#graphs",
+            "the task",
+            "#intro",
+            "the actions",
+            "#hands",
+            "the held message",
+            "#arrows .held",
+            "the explanation",
+            "#explanation",
+            "the announcement",
+            "#announcements",
+            "the overwritten entry",
+            ".overwritten");
 
-    private static final String AXE =
-            """
+    private static final String AXE = """
             ;const rules = { "label-content-name-mismatch": { enabled: true } };
             return axe.run({ rules, preload: false, resultTypes: ["violations"] })
               .then(({ violations }) => violations
@@ -45,16 +43,14 @@ public final class UsabilitySteps {
                 .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)));
             """;
 
-    private static final String IS_IN_SIGHT =
-            """
+    private static final String IS_IN_SIGHT = """
             return new Promise((done) => new IntersectionObserver(([seen], observer) => {
               observer.disconnect();
               done(seen.intersectionRatio > 0.95);
             }).observe(document.querySelector(arguments[0])));
             """;
 
-    private static final String OVERLAPS =
-            """
+    private static final String OVERLAPS = """
             const boxes = [...document.querySelectorAll(".turtle :is(.label text, .shell)")]
               .map((it) => [it.closest(".turtle").dataset.name, it.getBoundingClientRect()]);
             return boxes.flatMap(([one, a]) => boxes
@@ -74,9 +70,7 @@ public final class UsabilitySteps {
             var selector = Objects.requireNonNull(PARTS.get(part), part);
             page().await(
                             part + " in sight",
-                            () ->
-                                    Boolean.TRUE.equals(
-                                            page().driver().executeScript(IS_IN_SIGHT, selector)));
+                            () -> Boolean.TRUE.equals(page().driver().executeScript(IS_IN_SIGHT, selector)));
         }
     }
 

@@ -36,13 +36,9 @@ record ViewPage(RemoteWebDriver driver) {
     void resize(int width, int height) {
         var window = driver.manage().window();
         var outer = window.getSize();
-        window.setSize(
-                new Dimension(
-                        outer.width + width - number("innerWidth"),
-                        outer.height + height - number("innerHeight")));
-        await(
-                "the new size",
-                () -> number("innerWidth") == width && number("innerHeight") == height);
+        window.setSize(new Dimension(
+                outer.width + width - number("innerWidth"), outer.height + height - number("innerHeight")));
+        await("the new size", () -> number("innerWidth") == width && number("innerHeight") == height);
     }
 
     private int number(String expression) {
@@ -70,12 +66,11 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** The leader, if there is exactly one. */
     Optional<Leader> leader() {
-        var leaders =
-                turtles().stream()
-                        .map(it -> List.of(it.split(", ", -1)))
-                        .filter(it -> it.get(1).equals("leader"))
-                        .map(it -> new Leader(it.get(0), Long.parseLong(it.get(2).substring(5))))
-                        .toList();
+        var leaders = turtles().stream()
+                .map(it -> List.of(it.split(", ", -1)))
+                .filter(it -> it.get(1).equals("leader"))
+                .map(it -> new Leader(it.get(0), Long.parseLong(it.get(2).substring(5))))
+                .toList();
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
@@ -91,26 +86,21 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** Waits until a button is enabled and presses it. The label may omit what follows a colon. */
     void press(String label) {
-        await(
-                "a button " + label,
-                () -> {
-                    pressNow(label);
-                    return true;
-                });
+        await("a button " + label, () -> {
+            pressNow(label);
+            return true;
+        });
     }
 
     /** Waits for the matching element with this index, and clicks it. */
     void click(String selector, int index) {
-        await(
-                selector,
-                () -> {
-                    var found =
-                            driver.findElements(By.cssSelector(selector)).stream()
-                                    .skip(index)
-                                    .findFirst();
-                    found.ifPresent(WebElement::click);
-                    return found.isPresent();
-                });
+        await(selector, () -> {
+            var found = driver.findElements(By.cssSelector(selector)).stream()
+                    .skip(index)
+                    .findFirst();
+            found.ifPresent(WebElement::click);
+            return found.isPresent();
+        });
     }
 
     /** For use within {@link #await}, which retries if there is no such button. */
@@ -167,8 +157,7 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** Uses one call, because the page may be redrawn between two. */
     private List<String> all(String selector, String expression) {
-        var script =
-                "return [...document.querySelectorAll(arguments[0])].map(it => " + expression + ")";
+        var script = "return [...document.querySelectorAll(arguments[0])].map(it => " + expression + ")";
         return driver.executeScript(script, selector) instanceof List<?> found
                 ? found.stream().map(String::valueOf).toList()
                 : List.of();

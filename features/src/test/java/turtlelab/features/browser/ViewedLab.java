@@ -78,14 +78,17 @@ final class ViewedLab {
                 .pollingEvery(Duration.ofMillis(100))
                 .withMessage(() -> "labctl " + args[0] + " says: " + read(outputFile))
                 .until(file -> ADDRESS.matcher(read(file)).find());
-        return URI.create(
-                ADDRESS.matcher(read(outputFile)).results().findFirst().orElseThrow().group());
+        return URI.create(ADDRESS.matcher(read(outputFile))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group());
     }
 
     private Process start(Path outputFile, String... args) throws IOException {
         var labctl = BuiltPrograms.program("labctl/bin/labctl").toString();
-        var builder =
-                new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(args)).toList());
+        var builder = new ProcessBuilder(
+                Stream.concat(Stream.of(labctl), Stream.of(args)).toList());
         builder.environment().put("LAB_SEAT", SEAT);
         // The default timeout may be too short while a browser runs.
         if (args[0].equals("ctl") || args[0].equals("view")) {

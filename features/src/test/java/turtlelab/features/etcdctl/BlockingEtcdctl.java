@@ -53,12 +53,10 @@ final class BlockingEtcdctl implements AutoCloseable {
         var streams = new StdStreams(InputStream.nullInputStream(), print, print);
         var all = args(url, args);
         var thread = Thread.ofVirtual().start(() -> EtcdctlMain.run(all, streams, V3));
-        return new BlockingEtcdctl(
-                in,
-                () -> {
-                    thread.interrupt();
-                    thread.join(TIMEOUT);
-                });
+        return new BlockingEtcdctl(in, () -> {
+            thread.interrupt();
+            thread.join(TIMEOUT);
+        });
     }
 
     static BlockingEtcdctl debians(String url, String... args) throws IOException {
@@ -67,14 +65,12 @@ final class BlockingEtcdctl implements AutoCloseable {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(V3);
         var process = builder.start();
-        return new BlockingEtcdctl(
-                process.getInputStream(),
-                () -> {
-                    process.destroy();
-                    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                        process.destroyForcibly();
-                    }
-                });
+        return new BlockingEtcdctl(process.getInputStream(), () -> {
+            process.destroy();
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        });
     }
 
     private static List<String> args(String url, String... args) {

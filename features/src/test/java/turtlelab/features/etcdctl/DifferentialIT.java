@@ -32,15 +32,15 @@ import turtlelab.etcdctl.EtcdctlResult;
 class DifferentialIT {
 
     private static final Pattern GRANT = Pattern.compile("lease (\\p{XDigit}{16}) granted");
-    private static final Path GOLDEN_FILE =
-            Path.of("src/test/resources/turtlelab/features/etcdctl/differential.said");
+    private static final Path GOLDEN_FILE = Path.of("src/test/resources/turtlelab/features/etcdctl/differential.said");
 
     private static final List<EtcdctlCase> LINES = EtcdctlCase.read("differential.txt");
-    private static final List<EtcdctlCase> ALL_LINES =
-            Stream.concat(LINES.stream(), EtcdctlCase.read("differential-3.5.txt").stream())
-                    .toList();
+    private static final List<EtcdctlCase> ALL_LINES = Stream.concat(
+                    LINES.stream(), EtcdctlCase.read("differential-3.5.txt").stream())
+            .toList();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** An etcdctl. */
     private interface Program {
@@ -69,7 +69,8 @@ class DifferentialIT {
     @NeedsEtcd
     void debiansEtcdctlPrintsTheSameOnBothEngines() throws Exception {
         var expected = onEtcd(RealComponents.etcd(), LINES, EtcdctlResult::debians);
-        assertThat(onTurtled(LINES, EtcdctlResult::debians).differencesFrom(expected)).isEmpty();
+        assertThat(onTurtled(LINES, EtcdctlResult::debians).differencesFrom(expected))
+                .isEmpty();
     }
 
     @Test
@@ -81,22 +82,16 @@ class DifferentialIT {
                 .isEmpty();
     }
 
-    private static EtcdctlResult runEtcdctl35(
-            Map<String, String> environment, String input, List<String> words)
+    private static EtcdctlResult runEtcdctl35(Map<String, String> environment, String input, List<String> words)
             throws InterruptedException {
         return EtcdctlResult.of(
-                RealComponents.etcd35().resolve("etcdctl").toString(),
-                environment,
-                input,
-                words,
-                UTF_8);
+                RealComponents.etcd35().resolve("etcdctl").toString(), environment, input, words, UTF_8);
     }
 
     @Test
     void turtledReportsTheAuthRevisionLikeNewerEtcd() throws InterruptedException {
         try (var node = SingleMember.startTurtled(folder)) {
-            assertThat(output(node, "auth status"))
-                    .isEqualTo("Authentication Status: false\nAuthRevision: 1\n");
+            assertThat(output(node, "auth status")).isEqualTo("Authentication Status: false\nAuthRevision: 1\n");
             output(node, "user add root:pw");
             output(node, "auth enable");
             assertThat(output(node, "auth status --user root:pw -w json"))
@@ -115,11 +110,8 @@ class DifferentialIT {
                 .isEmpty();
     }
 
-    private RecordedOutputs onEtcd(String binary, List<EtcdctlCase> lines, Program program)
-            throws Exception {
-        try (var etcd =
-                SingleMember.start(
-                        binary, Files.createTempDirectory(folder, "etcd"), "--bcrypt-cost=4")) {
+    private RecordedOutputs onEtcd(String binary, List<EtcdctlCase> lines, Program program) throws Exception {
+        try (var etcd = SingleMember.start(binary, Files.createTempDirectory(folder, "etcd"), "--bcrypt-cost=4")) {
             return new RecordedOutputs(runAll(lines, program, etcd.url()));
         }
     }
@@ -129,8 +121,7 @@ class DifferentialIT {
         var output = new ArrayList<String>();
         for (var api : List.of("2", "3")) {
             var lines = all.stream().filter(it -> it.api().equals(api)).toList();
-            try (var node =
-                    SingleMember.startTurtled(Files.createTempDirectory(folder, "turtled"))) {
+            try (var node = SingleMember.startTurtled(Files.createTempDirectory(folder, "turtled"))) {
                 output.addAll(runAll(lines, program, node.url()));
             }
         }

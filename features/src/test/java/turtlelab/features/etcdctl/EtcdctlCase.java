@@ -24,21 +24,14 @@ import turtlelab.etcdctl.EtcdctlResult;
  * @param input its stdin
  * @param args {@code URL} is replaced by the server's, {@code LEASE} by the lease granted last
  */
-record EtcdctlCase(
-        String compared,
-        String api,
-        Map<String, String> variables,
-        List<String> args,
-        String input) {
+record EtcdctlCase(String compared, String api, Map<String, String> variables, List<String> args, String input) {
 
     private static final Pattern LINE = Pattern.compile("([=h1]) ([23]) (.*)");
 
     /** Long timeouts, so that a busy host does not change the output. */
-    private static final List<String> V2_TIMEOUT =
-            List.of("--timeout", "20s", "--total-timeout", "60s");
+    private static final List<String> V2_TIMEOUT = List.of("--timeout", "20s", "--total-timeout", "60s");
 
-    private static final List<String> V3_TIMEOUT =
-            List.of("--dial-timeout", "60s", "--command-timeout", "60s");
+    private static final List<String> V3_TIMEOUT = List.of("--dial-timeout", "60s", "--command-timeout", "60s");
 
     static List<EtcdctlCase> read(String name) {
         try (var in = EtcdctlCase.class.getResourceAsStream(name)) {
@@ -99,17 +92,13 @@ record EtcdctlCase(
     /** The part of a result that is compared. */
     String comparedText(EtcdctlResult result) {
         var err = masked(withoutKeptDifferences(result.err()));
-        var seen =
-                switch (compared) {
-                    case "=" -> masked(withoutKeptDifferences(result.out())) + "-- stderr\n" + err;
-                    case "h" -> err;
-                    default -> err.lines().limit(1).collect(Collectors.joining());
-                };
+        var seen = switch (compared) {
+            case "=" -> masked(withoutKeptDifferences(result.out())) + "-- stderr\n" + err;
+            case "h" -> err;
+            default -> err.lines().limit(1).collect(Collectors.joining());
+        };
         int exitCode = api.equals("2") && result.exitCode() == 128 ? 1 : result.exitCode();
-        return "exit "
-                + exitCode
-                + "\n"
-                + seen.replaceAll("(?ms)(^-- stderr\n)(\\S+ is healthy: [^\n]*\n)+", "$1\n");
+        return "exit " + exitCode + "\n" + seen.replaceAll("(?ms)(^-- stderr\n)(\\S+ is healthy: [^\n]*\n)+", "$1\n");
     }
 
     /** Evens out what the manual lists under "labctl ctl and bin/etcdctl". */

@@ -21,7 +21,8 @@ class EtcdctlInteropIT {
 
     private static final int TRIES = 1000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @NeedsEtcd
@@ -48,8 +49,7 @@ class EtcdctlInteropIT {
         mirror(url, BlockingEtcdctl::ours, "ours/");
     }
 
-    private static void mirror(String url, BlockingEtcdctl.Program program, String copies)
-            throws Exception {
+    private static void mirror(String url, BlockingEtcdctl.Program program, String copies) throws Exception {
         ctl(url, "put", "a/1", "one");
         ctl(url, "del", "a/2");
         var args = new String[] {"make-mirror", url, "--prefix", "a/", "--dest-prefix", copies};
@@ -61,8 +61,7 @@ class EtcdctlInteropIT {
         }
     }
 
-    private static void lock(
-            String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
+    private static void lock(String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
             throws Exception {
         try (var next = hold(url, first, second)) {
             assertThat(next.awaitLines(2)).containsExactly("mine/LEASE", "");
@@ -70,8 +69,7 @@ class EtcdctlInteropIT {
     }
 
     /** Returns the second command, after the first has held and released the lock. */
-    private static BlockingEtcdctl hold(
-            String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
+    private static BlockingEtcdctl hold(String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
             throws Exception {
         try (var holder = first.start(url, "lock", "mine")) {
             assertThat(holder.awaitLines(2)).containsExactly("mine/LEASE", "");
@@ -83,10 +81,7 @@ class EtcdctlInteropIT {
     }
 
     private static void elect(
-            String url,
-            String election,
-            BlockingEtcdctl.Program first,
-            BlockingEtcdctl.Program second)
+            String url, String election, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
             throws Exception {
         var theirs = BlockingEtcdctl.debians(url, "elect", "-l", election);
         var ours = BlockingEtcdctl.ours(url, "elect", "-l", election);
@@ -101,10 +96,7 @@ class EtcdctlInteropIT {
     }
 
     private static BlockingEtcdctl hold(
-            String url,
-            String election,
-            BlockingEtcdctl.Program first,
-            BlockingEtcdctl.Program second)
+            String url, String election, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
             throws Exception {
         try (var holder = first.start(url, "elect", election, "first")) {
             assertThat(holder.awaitLines(2)).containsExactly(election + "/LEASE", "first");

@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
 record RecordedOutputs(List<String> blocks) {
 
     private static final Pattern BLOCK = Pattern.compile("(?m)^(?=\\$ )");
-    private static final Pattern INVISIBLE =
-            Pattern.compile("[\\\\\\x00-\\x09\\x0b-\\x1f\\x7f]|(?m) $");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\\\\\x00-\\x09\\x0b-\\x1f\\x7f]|(?m) $");
 
     static RecordedOutputs read(Path file) throws IOException {
         return new RecordedOutputs(List.of(BLOCK.split(Files.readString(file), -1)));
@@ -27,7 +26,9 @@ record RecordedOutputs(List<String> blocks) {
         var block = new StringBuilder("$ " + line.api());
         line.args().forEach(word -> block.append(' ').append(word));
         shown.lines().forEach(it -> block.append(it.isEmpty() ? "\n|" : "\n| ").append(it));
-        return INVISIBLE.matcher(block + "\n").replaceAll(it -> escaped(it.group().charAt(0)));
+        return INVISIBLE
+                .matcher(block + "\n")
+                .replaceAll(it -> escaped(it.group().charAt(0)));
     }
 
     /** Escapes a character that an editor would hide or drop. */

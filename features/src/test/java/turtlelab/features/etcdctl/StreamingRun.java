@@ -106,20 +106,13 @@ final class StreamingRun {
     }
 
     /** Runs ours, in this process. */
-    static EtcdctlResult ours(
-            int lines, Map<String, String> environment, String input, List<String> args)
+    static EtcdctlResult ours(int lines, Map<String, String> environment, String input, List<String> args)
             throws InterruptedException {
         var run = new StreamingRun(lines);
         var in = new BlockingInput(input);
-        var streams =
-                new StdStreams(
-                        in,
-                        new PrintStream(run.out, true, UTF_8),
-                        new PrintStream(run.err, true, UTF_8));
+        var streams = new StdStreams(in, new PrintStream(run.out, true, UTF_8), new PrintStream(run.err, true, UTF_8));
         var exit = new CompletableFuture<Integer>();
-        var thread =
-                Thread.ofVirtual()
-                        .start(() -> exit.complete(EtcdctlMain.run(args, streams, environment)));
+        var thread = Thread.ofVirtual().start(() -> exit.complete(EtcdctlMain.run(args, streams, environment)));
         try {
             awaitEither(run, exit, args);
             in.end.countDown();
@@ -133,8 +126,7 @@ final class StreamingRun {
     }
 
     /** Runs Debian's. */
-    static EtcdctlResult debians(
-            int lines, Map<String, String> environment, String input, List<String> args)
+    static EtcdctlResult debians(int lines, Map<String, String> environment, String input, List<String> args)
             throws InterruptedException, IOException {
         var run = new StreamingRun(lines);
         var command = new ArrayList<>(List.of(RealComponents.etcdctl()));
@@ -143,10 +135,7 @@ final class StreamingRun {
         builder.environment().keySet().removeIf(it -> it.startsWith("ETCDCTL_"));
         builder.environment().putAll(environment);
         var process = builder.start();
-        var readers =
-                List.of(
-                        copy(process.getInputStream(), run.out),
-                        copy(process.getErrorStream(), run.err));
+        var readers = List.of(copy(process.getInputStream(), run.out), copy(process.getErrorStream(), run.err));
         boolean ended;
         try {
             try (var in = process.getOutputStream()) {
@@ -186,25 +175,21 @@ final class StreamingRun {
 
     private static void awaitEither(StreamingRun run, CompletableFuture<?> end, List<String> args)
             throws InterruptedException {
-        var _ =
-                end.whenComplete(
-                        (_, _) -> {
-                            while (run.enough.getCount() > 0) run.enough.countDown();
-                        });
+        var _ = end.whenComplete((_, _) -> {
+            while (run.enough.getCount() > 0) run.enough.countDown();
+        });
         if (!run.isEnough()) {
             throw new AssertionError(args + " say too little: " + run.out.text() + run.err.text());
         }
     }
 
     private static Thread copy(InputStream from, OutputStream to) {
-        return Thread.ofVirtual()
-                .start(
-                        () -> {
-                            try (from) {
-                                from.transferTo(to);
-                            } catch (IOException _) { // it is gone
-                                return;
-                            }
-                        });
+        return Thread.ofVirtual().start(() -> {
+            try (from) {
+                from.transferTo(to);
+            } catch (IOException _) { // it is gone
+                return;
+            }
+        });
     }
 }

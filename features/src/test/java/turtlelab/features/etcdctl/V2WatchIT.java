@@ -32,7 +32,8 @@ class V2WatchIT {
     private static final Map<String, String> V2 = Map.of("ETCDCTL_API", "2");
     private static final int PARALLELISM = 6;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** A command, and the number of output lines to wait for. */
     private record Line(int lines, String text) {
@@ -75,9 +76,7 @@ class V2WatchIT {
     void longRunningCommandsPrintTheSameForAllPairs() throws Exception {
         var softly = new SoftAssertions();
         try (var etcd = SingleMember.startEtcd(Files.createDirectory(folder.resolve("etcd")));
-                var node =
-                        SingleMember.startTurtled(
-                                Files.createDirectory(folder.resolve("turtled")))) {
+                var node = SingleMember.startTurtled(Files.createDirectory(folder.resolve("turtled")))) {
             write(etcd.url());
             write(node.url());
             compare(softly, etcd.url(), node.url());
@@ -85,40 +84,32 @@ class V2WatchIT {
         softly.assertAll();
     }
 
-    private static void compare(SoftAssertions softly, String etcd, String turtled)
-            throws Exception {
+    private static void compare(SoftAssertions softly, String etcd, String turtled) throws Exception {
         try (var threads = Executors.newFixedThreadPool(PARALLELISM)) {
-            for (var runPairs :
-                    lines().stream().map(it -> runPairs(it, threads, etcd, turtled)).toList()) {
+            for (var runPairs : lines().stream()
+                    .map(it -> runPairs(it, threads, etcd, turtled))
+                    .toList()) {
                 runPairs.compare(softly);
             }
         }
     }
 
-    private static Outputs runPairs(
-            Line line, ExecutorService threads, String etcd, String turtled) {
+    private static Outputs runPairs(Line line, ExecutorService threads, String etcd, String turtled) {
         List<Callable<String>> others =
-                List.of(
-                        () -> line.ours(turtled),
-                        () -> line.ours(etcd),
-                        () -> line.theirs(turtled));
+                List.of(() -> line.ours(turtled), () -> line.ours(etcd), () -> line.theirs(turtled));
         var expected = threads.submit(() -> line.theirs(etcd));
         return new Outputs(
                 line,
                 expected,
-                others.stream().limit(ThoroughMode.times(1, 3)).map(threads::submit).toList());
+                others.stream()
+                        .limit(ThoroughMode.times(1, 3))
+                        .map(threads::submit)
+                        .toList());
     }
 
     /** Writes indexes 4 to 9, which follow a fresh member's own writes. */
     private static void write(String url) {
-        for (var words :
-                List.of(
-                        "set w/a 1",
-                        "set w/a 2",
-                        "set w/b 3",
-                        "rm w/a",
-                        "set w/c/d 4",
-                        "set f 5")) {
+        for (var words : List.of("set w/a 1", "set w/a 2", "set w/b 3", "rm w/a", "set w/c/d 4", "set f 5")) {
             var all = new ArrayList<>(List.of("--endpoints", url, "--timeout", "20s"));
             all.addAll(List.of(words.split(" ", -1)));
             var result = EtcdctlResult.ours(V2, "", all);

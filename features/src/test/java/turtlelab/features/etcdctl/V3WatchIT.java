@@ -34,11 +34,11 @@ class V3WatchIT {
 
     private static final int PARALLELISM = 6;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** A watch, and the number of output lines to wait for; {@code h}: help on stdout. */
-    private record Line(
-            String lines, Map<String, String> environment, List<String> args, String input) {
+    private record Line(String lines, Map<String, String> environment, List<String> args, String input) {
 
         static Line of(String text) {
             var parts = LINE.matcher(text);
@@ -69,21 +69,15 @@ class V3WatchIT {
         }
 
         EtcdctlResult seen(EtcdctlResult result) {
-            return lines.equals("h")
-                    ? new EtcdctlResult(result.exitCode(), "help", result.err())
-                    : result;
+            return lines.equals("h") ? new EtcdctlResult(result.exitCode(), "help", result.err()) : result;
         }
     }
 
     /** The results of both clients. */
     private record Results(String line, EtcdctlResult theirs, EtcdctlResult ours) {
         static Results of(Line line, String etcd, String watched) throws Exception {
-            var theirs =
-                    StreamingRun.debians(
-                            line.count(), line.environment(), line.input(), line.at(etcd));
-            var ours =
-                    StreamingRun.ours(
-                            line.count(), line.environment(), line.input(), line.at(watched));
+            var theirs = StreamingRun.debians(line.count(), line.environment(), line.input(), line.at(etcd));
+            var ours = StreamingRun.ours(line.count(), line.environment(), line.input(), line.at(watched));
             return new Results(line.toString(), line.seen(theirs), line.seen(ours));
         }
     }
@@ -144,15 +138,12 @@ class V3WatchIT {
         boolean isEtcd = theirs.equals(ours);
         var softly = new SoftAssertions();
         try (var threads = Executors.newFixedThreadPool(PARALLELISM)) {
-            var runs =
-                    lines().stream()
-                            .filter(it -> isEtcd || !it.lines().equals("e"))
-                            .map(it -> threads.submit(() -> Results.of(it, theirs, ours)));
+            var runs = lines().stream()
+                    .filter(it -> isEtcd || !it.lines().equals("e"))
+                    .map(it -> threads.submit(() -> Results.of(it, theirs, ours)));
             for (var run : runs.toList()) {
                 var results = run.get();
-                softly.assertThat(masked(results.ours()))
-                        .as(results.line())
-                        .isEqualTo(masked(results.theirs()));
+                softly.assertThat(masked(results.ours())).as(results.line()).isEqualTo(masked(results.theirs()));
             }
         }
         softly.assertAll();
@@ -160,8 +151,7 @@ class V3WatchIT {
 
     /** Masks the IDs, which differ between servers. */
     private static EtcdctlResult masked(EtcdctlResult result) {
-        return new EtcdctlResult(
-                result.exitCode(), result.out().replaceAll("\\b\\d{16,20}\\b", "ID"), result.err());
+        return new EtcdctlResult(result.exitCode(), result.out().replaceAll("\\b\\d{16,20}\\b", "ID"), result.err());
     }
 
     /** A run that prints too little, or nothing, is still stopped. */
@@ -170,8 +160,7 @@ class V3WatchIT {
         try (var etcd = SingleMember.startEtcd(folder)) {
             var args = List.of("--endpoints", etcd.url(), "watch", "nothing");
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> StreamingRun.debians(1, V3, "", args))
-                    .isInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> StreamingRun.debians(1, V3, "", args)).isInstanceOf(InterruptedException.class);
             assertThat(StreamingRun.leftBehind()).isEmpty();
         }
     }

@@ -15,8 +15,7 @@ import turtlelab.labctl.lab.SharedFile;
 
 /** A trainer's {@code labctl room serve --host-labs} in a folder of its own. */
 public final class ClassHost implements AutoCloseable {
-    private static final Pattern LINK =
-            Pattern.compile("Participants open: (\\S+)\\n(?s:.*)Your own page: (\\S+)\\n");
+    private static final Pattern LINK = Pattern.compile("Participants open: (\\S+)\\n(?s:.*)Your own page: (\\S+)\\n");
 
     private final CommandLineLab lab;
     private final Path folder;
@@ -51,11 +50,13 @@ public final class ClassHost implements AutoCloseable {
     }
 
     public URI link() {
-        return URI.create(LINK.matcher(output()).results().findFirst().orElseThrow().group(1));
+        return URI.create(
+                LINK.matcher(output()).results().findFirst().orElseThrow().group(1));
     }
 
     public URI trainersPage() {
-        return URI.create(LINK.matcher(output()).results().findFirst().orElseThrow().group(2));
+        return URI.create(
+                LINK.matcher(output()).results().findFirst().orElseThrow().group(2));
     }
 
     /** The server and every process whose command line or variables name its folder. */

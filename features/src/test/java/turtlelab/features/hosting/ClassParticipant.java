@@ -33,39 +33,30 @@ final class ClassParticipant {
     /** Returns the response, which is a refusal unless it has a token. */
     String join(URI link, String name) throws IOException, InterruptedException {
         var response =
-                post(
-                        "/join",
-                        Map.of("name", name, "code", link.getFragment().replace("code=", "")));
+                post("/join", Map.of("name", name, "code", link.getFragment().replace("code=", "")));
         if (response.statusCode() == 200) {
             token = Json.read(response.body()).path("token").asText();
         }
         return response.body();
     }
 
-    HttpResponse<String> post(String path, Map<String, ?> body)
-            throws IOException, InterruptedException {
+    HttpResponse<String> post(String path, Map<String, ?> body) throws IOException, InterruptedException {
         return client.send(
-                request(path).POST(HttpRequest.BodyPublishers.ofString(Json.write(body))).build(),
+                request(path)
+                        .POST(HttpRequest.BodyPublishers.ofString(Json.write(body)))
+                        .build(),
                 HttpResponse.BodyHandlers.ofString());
     }
 
     /** Receives the view's events, as an open page does, until the client is shut down. */
     void watch() {
-        var _ =
-                client.sendAsync(
-                        request("/events").build(), HttpResponse.BodyHandlers.discarding());
+        var _ = client.sendAsync(request("/events").build(), HttpResponse.BodyHandlers.discarding());
     }
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create(origin + path))
                 .timeout(TIMEOUT)
-                .headers(
-                        "Origin",
-                        origin,
-                        "Authorization",
-                        "Bearer " + token,
-                        "Content-Type",
-                        "application/json");
+                .headers("Origin", origin, "Authorization", "Bearer " + token, "Content-Type", "application/json");
     }
 
     void begin(String line) throws IOException, InterruptedException {
@@ -105,7 +96,8 @@ final class ClassParticipant {
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
             var update = Json.read(response.body());
             after = update.path("last").asLong();
-            update.path("lines").forEach(it -> text.append(it.path("text").asText()).append('\n'));
+            update.path("lines")
+                    .forEach(it -> text.append(it.path("text").asText()).append('\n'));
             if (isComplete.test(text.toString(), update.path("running").asInt())) {
                 transcript.append(text);
                 return text.toString();

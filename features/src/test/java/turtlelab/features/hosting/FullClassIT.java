@@ -31,18 +31,15 @@ import turtlelab.common.fixture.StartsCluster;
 class FullClassIT {
     private static final int SEATS = Integer.getInteger("class.seats", 20);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @SuppressWarnings("try") // closes early, to measure that
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void everyParticipantFinishesTheFirstLesson() throws Exception {
         var client = HttpClient.newHttpClient();
-        try (var host =
-                        new ClassHost(
-                                folder,
-                                "labctl room serve --no-open --host-labs --listen"
-                                        + " 127.2.84.1");
+        try (var host = new ClassHost(folder, "labctl room serve --no-open --host-labs --listen" + " 127.2.84.1");
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<ClassParticipant>();
             var lessons = new ArrayList<Callable<ClassParticipant>>();
@@ -52,11 +49,10 @@ class FullClassIT {
                 participant.watch();
                 all.add(participant);
                 var network = "127.1." + seat;
-                lessons.add(
-                        () -> {
-                            play(participant, network);
-                            return participant;
-                        });
+                lessons.add(() -> {
+                    play(participant, network);
+                    return participant;
+                });
             }
             long began = Clock.SYSTEM.nanos();
             for (var lesson : threads.invokeAll(lessons)) {
@@ -78,8 +74,7 @@ class FullClassIT {
         assertThat(it.type("labctl ctl put greeting hello")).contains("Error: ");
         advance(it);
         it.type("labctl start");
-        var leader =
-                Pattern.compile("(?m)^(turtle\\d) .* leader ").matcher(it.type("labctl status"));
+        var leader = Pattern.compile("(?m)^(turtle\\d) .* leader ").matcher(it.type("labctl status"));
         assertThat(leader.find()).as(it::transcript).isTrue();
         it.type("labctl lesson answer " + leader.group(1));
         advance(it);
@@ -89,9 +84,7 @@ class FullClassIT {
         it.type("labctl stop");
         it.type("labctl start");
         it.type("etcdctl get greeting");
-        assertThat(it.type("labctl lesson check"))
-                .as(it::transcript)
-                .contains("You have finished this lesson");
+        assertThat(it.type("labctl lesson check")).as(it::transcript).contains("You have finished this lesson");
     }
 
     private static void advance(ClassParticipant it) throws Exception {
@@ -117,7 +110,8 @@ class FullClassIT {
         }
         var megabytes = new ArrayList<Long>();
         for (var process : processes) {
-            var line = Files.readAllLines(Path.of("/proc/" + process.pid(), "smaps_rollup")).get(2);
+            var line = Files.readAllLines(Path.of("/proc/" + process.pid(), "smaps_rollup"))
+                    .get(2);
             megabytes.add(Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000);
         }
         Collections.sort(latencies);

@@ -23,19 +23,19 @@ import turtlelab.features.fixture.CommandLineLab;
 @StartsCluster
 @EnabledOnOs(OS.LINUX)
 class HostedClassIT {
-    private static final String SERVE =
-            "labctl room serve --no-open --host-labs --listen 127.2.82.1 ";
+    private static final String SERVE = "labctl room serve --no-open --host-labs --listen 127.2.82.1 ";
 
     private final HttpClient client = HttpClient.newHttpClient();
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @AfterEach
     void disconnect() {
         client.shutdownNow();
     }
 
-    private static ClassParticipant join(HttpClient client, URI link, String name)
-            throws Exception {
+    private static ClassParticipant join(HttpClient client, URI link, String name) throws Exception {
         var participant = new ClassParticipant(client, link);
         assertThat(participant.join(link, name)).contains("token");
         return participant;
@@ -52,8 +52,7 @@ class HostedClassIT {
             assertThat(ada.type("labctl up 1")).contains("http://127.1.1.2:2379");
             assertThat(ada.type("etcdctl put whose ada")).contains("OK");
             assertThat(bo.type("etcdctl get whose")).contains("Refused: there is no lab");
-            assertThat(bo.type("curl http://127.1.1.2:2379/health"))
-                    .contains("not an address of your lab");
+            assertThat(bo.type("curl http://127.1.1.2:2379/health")).contains("not an address of your lab");
             ada.begin("etcdctl watch whose --rev 1");
             ada.read((text, _) -> text.contains("PUT"));
             ada.post("/console/cancel", Map.of());
@@ -64,8 +63,7 @@ class HostedClassIT {
             assertThat(host.listProcesses()).hasSizeGreaterThan(1);
             ada.begin("etcdctl elect boss ada"); // alone, it would halt its JVM at the signal
             assertThat(host.terminal().succeed("room show --csv")).contains("1,'=Ada<b>,");
-            assertThat(host.terminal().succeed("room next"))
-                    .contains(">  1   9:00  lesson first-cluster");
+            assertThat(host.terminal().succeed("room next")).contains(">  1   9:00  lesson first-cluster");
         }
     }
 
@@ -99,8 +97,7 @@ class HostedClassIT {
     void anIdleSeatIsReleasedAndResumesItsStep() throws Exception {
         try (var host = new ClassHost(folder, SERVE + "--idle-after 20s")) {
             var ada = join(client, host.link(), "Ada");
-            assertThat(ada.type("labctl lesson start backup --step 2"))
-                    .contains("Since your snapshot");
+            assertThat(ada.type("labctl lesson start backup --step 2")).contains("Since your snapshot");
 
             host.terminal().await(() -> host.listProcesses().size() == 1);
             assertThat(ada.awaitEnd()).contains("is set up again", "Since your snapshot");
@@ -120,23 +117,17 @@ class HostedClassIT {
     void aFurtherHostReportsToTheRoomAndServesHttps() throws Exception {
         var own = Files.createDirectory(folder.resolve("further"));
         var further = new CommandLineLab(own, "127.2.83");
-        further.script(
-                "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=class -addext"
-                        + " subjectAltName=IP:127.2.83.1 -keyout key.pem -out cert.pem");
+        further.script("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=class -addext"
+                + " subjectAltName=IP:127.2.83.1 -keyout key.pem -out cert.pem");
         try (var host = new ClassHost(folder, SERVE);
-                var secure =
-                        HttpClient.newBuilder()
-                                .sslContext(
-                                        new TlsFiles("", "", own.resolve("cert.pem").toString())
-                                                .read()
-                                                .context())
-                                .build()) {
+                var secure = HttpClient.newBuilder()
+                        .sslContext(new TlsFiles("", "", own.resolve("cert.pem").toString())
+                                .read()
+                                .context())
+                        .build()) {
             var code = host.link().getFragment().replace("code=", "");
-            var server =
-                    further.start(
-                            "room host 127.2.82.1 --listen 127.2.83.1 --cert cert.pem --key key.pem"
-                                    + " --code "
-                                    + code);
+            var server = further.start(
+                    "room host 127.2.82.1 --listen 127.2.83.1 --cert cert.pem --key key.pem" + " --code " + code);
             try {
                 var link = "https://127.2.83.1:7381/#code=" + code;
                 further.await(() -> further.output().contains(link));

@@ -80,10 +80,9 @@ public final class AutoClusterSteps {
     @Then("within {limit} the operator is told that {string}")
     public void reportsError(Duration limit, String error) {
         theOperator()
-                .should(
-                        eventually(seeThat(error(), containsString(error)))
-                                .waitingForNoLongerThan(limit.toMillis())
-                                .milliseconds());
+                .should(eventually(seeThat(error(), containsString(error)))
+                        .waitingForNoLongerThan(limit.toMillis())
+                        .milliseconds());
     }
 
     /** The remaining hosts cannot be reused and would only consume CPU. */
@@ -99,38 +98,33 @@ public final class AutoClusterSteps {
 
     private static void areMembers(Duration limit, Matcher<? super List<String>> expected) {
         theOperator()
-                .should(
-                        eventually(seeThat(hosts("member"), expected))
-                                .waitingForNoLongerThan(limit.toMillis())
-                                .milliseconds());
+                .should(eventually(seeThat(hosts("member"), expected))
+                        .waitingForNoLongerThan(limit.toMillis())
+                        .milliseconds());
     }
 
     private static Question<List<String>> hosts(String state) {
-        return Question.about("the hosts in state " + state)
-                .answeredBy(
-                        _ -> {
-                            try {
-                                return theHosts().inState(state);
-                            } catch (LabException _) {
-                                return List.of();
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                                throw new IllegalStateException(e);
-                            }
-                        });
+        return Question.about("the hosts in state " + state).answeredBy(_ -> {
+            try {
+                return theHosts().inState(state);
+            } catch (LabException _) {
+                return List.of();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException(e);
+            }
+        });
     }
 
     private static Question<String> error() {
-        return Question.about("what is wrong with the size")
-                .answeredBy(
-                        _ -> {
-                            try {
-                                var size = theHosts().cluster().snapshot().state().size();
-                                return size.error().orElse("nothing");
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                                throw new IllegalStateException(e);
-                            }
-                        });
+        return Question.about("what is wrong with the size").answeredBy(_ -> {
+            try {
+                var size = theHosts().cluster().snapshot().state().size();
+                return size.error().orElse("nothing");
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException(e);
+            }
+        });
     }
 }

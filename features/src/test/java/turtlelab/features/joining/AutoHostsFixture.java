@@ -67,10 +67,7 @@ public final class AutoHostsFixture {
         // A short lease expires while JVMs start on a busy machine, and members then come and go.
         var lease = TestTimeouts.ofSeconds(5).toSeconds() + "s";
         command.addAll(List.of("--auto-lease", lease, "--auto-settle", "1s"));
-        command.addAll(
-                number == 1
-                        ? List.of("--ideal-cluster-size", "" + size)
-                        : List.of("--seeds", client(1)));
+        command.addAll(number == 1 ? List.of("--ideal-cluster-size", "" + size) : List.of("--seeds", client(1)));
         return ServerProcess.start(FOLDER.resolve("h" + number + ".log"), Map.of(), command);
     }
 
@@ -115,12 +112,11 @@ public final class AutoHostsFixture {
     public String killLeader() throws IOException, GatewayException, InterruptedException {
         var cluster = new GatewayCluster(clients(), TIMEOUT);
         var leader = cluster.status().leader();
-        var name =
-                cluster.members().stream()
-                        .filter(it -> it.id() == leader)
-                        .findFirst()
-                        .orElseThrow()
-                        .name();
+        var name = cluster.members().stream()
+                .filter(it -> it.id() == leader)
+                .findFirst()
+                .orElseThrow()
+                .name();
         var process = hosts.get(name);
         if (process == null) {
             throw new IllegalStateException("no host " + name);

@@ -67,34 +67,31 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     /** Opens the service and makes a token for so many nodes. */
     public DiscoveryLabFixture(int size) throws IOException {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
-        service =
-                DiscoveryServer.open(
-                        new InetSocketAddress(ADDRESS + 100, 0),
-                        "",
-                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
-                        DiscoveryServer.Faults.NONE,
-                        Clock.SYSTEM);
+        service = DiscoveryServer.open(
+                new InetSocketAddress(ADDRESS + 100, 0),
+                "",
+                new DiscoveryTokenStore(settings, Clock.SYSTEM),
+                DiscoveryServer.Faults.NONE,
+                Clock.SYSTEM);
         var request = SimpleHttp.Request.get(service.url() + "/new?size=" + size);
         token = SimpleHttp.send(request, FIRST_RESPONSE_TIMEOUT).body();
         var home = ProgramLocator.home().orElse(Path.of(".."));
-        var nodes = IntStream.rangeClosed(1, size).mapToObj(DiscoveryLabFixture::node).toList();
+        var nodes = IntStream.rangeClosed(1, size)
+                .mapToObj(DiscoveryLabFixture::node)
+                .toList();
         var file = LabFile.read(home.resolve(LabFile.NAME));
-        lab =
-                LiveLab.on(
-                        file.withDriver("local")
-                                .withEngine(RunSettings.current().lab().engine())
-                                .withNodes(nodes),
-                        new LabFolder(
-                                home.resolve(
-                                        "features/target/token-lab-"
-                                                + RunSettings.current().lab().engine())));
+        lab = LiveLab.on(
+                file.withDriver("local")
+                        .withEngine(RunSettings.current().lab().engine())
+                        .withNodes(nodes),
+                new LabFolder(home.resolve("features/target/token-lab-"
+                        + RunSettings.current().lab().engine())));
     }
 
     /** Starts the nodes at once, and waits until all are healthy. */
     public void startAll() throws InterruptedException {
         var nodes = lab.lab().nodes();
-        new DownAction(lab, ProgressReporter.silent(), DOWN_WITHIN)
-                .run(); // what an earlier run has left
+        new DownAction(lab, ProgressReporter.silent(), DOWN_WITHIN).run(); // what an earlier run has left
         lab.prepare(_ -> {});
         lab.folder().record(lab.lab());
         lab.create(nodes, _ -> {});
@@ -112,19 +109,15 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     public JoinResult join(String strategy, int maxMembers) throws InterruptedException {
         var node = node(lab.lab().nodes().size() + 1);
         var localNode =
-                new JoinRequest.LocalNode(
-                        node.name(), List.of(lab.urls(node).peer()), true, Optional.empty());
-        var options =
-                new JoinRequest.Options(JoinStrategy.parse(strategy).orElseThrow(), true, false);
-        var limits =
-                new JoinRequest.Limits(maxMembers, CLIENT_PORT, Duration.ofMillis(600), TIMEOUT);
+                new JoinRequest.LocalNode(node.name(), List.of(lab.urls(node).peer()), true, Optional.empty());
+        var options = new JoinRequest.Options(JoinStrategy.parse(strategy).orElseThrow(), true, false);
+        var limits = new JoinRequest.Limits(maxMembers, CLIENT_PORT, Duration.ofMillis(600), TIMEOUT);
         var registry = new V2DiscoveryRegistry(DiscoveryUrl.parse(token));
-        var joiner =
-                new Joiner(
-                        MemberSources.service(registry, token),
-                        new JoinRequest(localNode, options, limits, ClientCredentials.NONE),
-                        Clock.SYSTEM,
-                        new JoinJournal());
+        var joiner = new Joiner(
+                MemberSources.service(registry, token),
+                new JoinRequest(localNode, options, limits, ClientCredentials.NONE),
+                Clock.SYSTEM,
+                new JoinJournal());
         var result = joiner.run();
         if (result instanceof JoinResult.Join joined) {
             start(node, joined);
@@ -135,9 +128,8 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     private void start(NodeSpec node, JoinResult.Join joined) throws InterruptedException {
         lab.createJoining(node, joined.initialCluster());
         lab.launch(node);
-        var why =
-                LearnerPromotion.of(joined, ClientConfig.of(List.of(), TIMEOUT), Clock.SYSTEM)
-                        .await(joined.id(), PROMOTE_TIMEOUT);
+        var why = LearnerPromotion.of(joined, ClientConfig.of(List.of(), TIMEOUT), Clock.SYSTEM)
+                .await(joined.id(), PROMOTE_TIMEOUT);
         if (why.isPresent()) {
             throw new AssertionError(node.name() + " gets no vote: " + why.get());
         }

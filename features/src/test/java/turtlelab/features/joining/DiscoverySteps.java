@@ -24,8 +24,7 @@ public final class DiscoverySteps {
     }
 
     private DiscoveryLabFixture fixture() {
-        return fixture.orElseThrow(
-                () -> new IllegalStateException("there is no discovery service"));
+        return fixture.orElseThrow(() -> new IllegalStateException("there is no discovery service"));
     }
 
     @Given("{int} turtles that were started with a discovery URL and nothing else")
@@ -40,8 +39,7 @@ public final class DiscoverySteps {
     }
 
     @Then("they are one cluster of {int}, and {int} are registered")
-    public void areOneCluster(int voters, int registered)
-            throws IOException, GatewayException, InterruptedException {
+    public void areOneCluster(int voters, int registered) throws IOException, GatewayException, InterruptedException {
         assertThat(fixture().voters(voters)).isEqualTo(voters);
         assertThat(fixture().listed()).isEqualTo(registered);
     }

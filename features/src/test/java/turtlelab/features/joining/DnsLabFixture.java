@@ -41,13 +41,9 @@ public final class DnsLabFixture implements AutoCloseable {
 
     /** Starts the name server, whose records reach the second node with this delay. */
     public DnsLabFixture(Duration secondNodeDelay) {
-        var dnsFaults =
-                new DnsFaults(
-                        Duration.ZERO, Map.of(ADDRESS + 2, secondNodeDelay), 0, Duration.ZERO);
+        var dnsFaults = new DnsFaults(Duration.ZERO, Map.of(ADDRESS + 2, secondNodeDelay), 0, Duration.ZERO);
         var zone = new DnsZone(NodeRecords.name(DOMAIN), TTL_SECONDS, Clock.SYSTEM);
-        server =
-                DnsServer.open(
-                        new InetSocketAddress(ADDRESS + 53, 0), zone, dnsFaults, Clock.SYSTEM);
+        server = DnsServer.open(new InetSocketAddress(ADDRESS + 53, 0), zone, dnsFaults, Clock.SYSTEM);
     }
 
     /** How to create a cluster. */
@@ -55,13 +51,9 @@ public final class DnsLabFixture implements AutoCloseable {
 
     /** Creates a cluster as {@code labctl dns-cluster create} does. */
     public void create(Creation creation) throws InterruptedException {
-        var created =
-                new DnsCluster(
-                        lab(creation.size()), updates(), domain(), ProgressReporter.silent());
+        var created = new DnsCluster(lab(creation.size()), updates(), domain(), ProgressReporter.silent());
         cluster = Optional.of(created);
-        created.create(
-                new DnsCluster.Plan(
-                        creation.dnsLimit(), HEALTHY_WITHIN, creation.oneByOne(), true));
+        created.create(new DnsCluster.Plan(creation.dnsLimit(), HEALTHY_WITHIN, creation.oneByOne(), true));
     }
 
     private static LiveLab lab(int size) {
@@ -71,8 +63,7 @@ public final class DnsLabFixture implements AutoCloseable {
         for (var node : lab.nodes()) {
             nodes.add(new NodeSpec(node.name(), ADDRESS + (nodes.size() + 1), node.vm()));
         }
-        return LiveLab.on(
-                lab.withNodes(nodes), new LabFolder(home.resolve("features/target/dns-lab")));
+        return LiveLab.on(lab.withNodes(nodes), new LabFolder(home.resolve("features/target/dns-lab")));
     }
 
     private DnsCluster.Domain domain() {

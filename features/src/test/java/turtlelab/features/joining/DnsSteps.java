@@ -68,8 +68,7 @@ public final class DnsSteps {
     public void leadsToOneCluster(int members) throws InterruptedException {
         assertThat(fixture().findings())
                 .containsExactly(
-                        "%s leads to one cluster with %d members, all in DNS"
-                                .formatted(DnsLabFixture.DOMAIN, members));
+                        "%s leads to one cluster with %d members, all in DNS".formatted(DnsLabFixture.DOMAIN, members));
     }
 
     @Then("a client that knows only the domain finds {int} endpoints")
@@ -90,8 +89,7 @@ public final class DnsSteps {
 
     @Then("within {limit} labctl finds {string}")
     public void labctlFinds(Duration limit, String what) throws InterruptedException {
-        boolean found =
-                Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(200), () -> isFound(what));
+        boolean found = Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(200), () -> isFound(what));
         assertThat(found).as("labctl finds %s", what).isTrue();
     }
 

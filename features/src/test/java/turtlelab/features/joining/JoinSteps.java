@@ -20,14 +20,12 @@ public final class JoinSteps {
     @When("{turtle} tries to join a cluster of at most {int} by the strategy {string}")
     public void triesToJoin(NodeSpec turtle, int maxMembers, String strategy) {
         theOperator()
-                .attemptsTo(
-                        JoinTheCluster.expectingRejection(turtle, strategy, maxMembers)
-                                .remembering(REFUSAL));
+                .attemptsTo(JoinTheCluster.expectingRejection(turtle, strategy, maxMembers)
+                        .remembering(REFUSAL));
     }
 
     @Then("joining is refused: {string}")
     public void isRefused(String reason) {
-        theOperator()
-                .should(seeThat(REFUSAL, actor -> actor.recall(REFUSAL), containsString(reason)));
+        theOperator().should(seeThat(REFUSAL, actor -> actor.recall(REFUSAL), containsString(reason)));
     }
 }

@@ -15,16 +15,14 @@ public final class JoinTheCluster {
 
     /** Joins, starts and is promoted. */
     public static Performable as(NodeSpec turtle, String strategy) {
-        return LabOperation.task(
-                "{0} lets %s join by %s".formatted(turtle.name(), strategy),
-                lab -> {
-                    var newcomer = new JoiningNode(lab);
-                    var result = newcomer.join(turtle, strategy, JoinRequest.ANY_SIZE);
-                    if (!(result instanceof JoinResult.Join joined)) {
-                        throw new AssertionError("it does not join: " + result);
-                    }
-                    newcomer.start(turtle, joined);
-                });
+        return LabOperation.task("{0} lets %s join by %s".formatted(turtle.name(), strategy), lab -> {
+            var newcomer = new JoiningNode(lab);
+            var result = newcomer.join(turtle, strategy, JoinRequest.ANY_SIZE);
+            if (!(result instanceof JoinResult.Join joined)) {
+                throw new AssertionError("it does not join: " + result);
+            }
+            newcomer.start(turtle, joined);
+        });
     }
 
     /** Tries to join, and is expected to be refused. */
@@ -45,8 +43,7 @@ public final class JoinTheCluster {
         private String refusal(Actor actor) {
             try {
                 var newcomer = new JoiningNode(RunTheLab.as(actor).lab());
-                return newcomer.join(turtle, strategy, maxMembers)
-                                instanceof JoinResult.Refused(var _, var reason)
+                return newcomer.join(turtle, strategy, maxMembers) instanceof JoinResult.Refused(var _, var reason)
                         ? reason
                         : "it was not refused";
             } catch (InterruptedException e) {

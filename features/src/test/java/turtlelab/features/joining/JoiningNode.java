@@ -31,20 +31,14 @@ public final class JoiningNode {
     }
 
     /** Adds a member for a node without data, if the strategy allows it. */
-    public JoinResult join(NodeSpec turtle, String strategy, int maxMembers)
-            throws InterruptedException {
+    public JoinResult join(NodeSpec turtle, String strategy, int maxMembers) throws InterruptedException {
         lab.changeForGood("joining");
-        var request =
-                new JoinRequest(
-                        new JoinRequest.LocalNode(
-                                turtle.name(),
-                                List.of(lab.live().urls(turtle).peer()),
-                                true,
-                                Optional.empty()),
-                        new JoinRequest.Options(
-                                JoinStrategy.parse(strategy).orElseThrow(), true, false),
-                        new JoinRequest.Limits(maxMembers, CLIENT_PORT, DEAD_AFTER, PROBE),
-                        ClientCredentials.NONE);
+        var request = new JoinRequest(
+                new JoinRequest.LocalNode(
+                        turtle.name(), List.of(lab.live().urls(turtle).peer()), true, Optional.empty()),
+                new JoinRequest.Options(JoinStrategy.parse(strategy).orElseThrow(), true, false),
+                new JoinRequest.Limits(maxMembers, CLIENT_PORT, DEAD_AFTER, PROBE),
+                ClientCredentials.NONE);
         var seeds = MemberSources.seeds(endpoints());
         return new Joiner(seeds, request, Clock.SYSTEM, new JoinJournal()).run();
     }
@@ -53,13 +47,11 @@ public final class JoiningNode {
     public void start(NodeSpec turtle, JoinResult.Join joined) throws InterruptedException {
         lab.live().createJoining(turtle, joined.initialCluster());
         lab.live().launch(turtle);
-        var others =
-                endpoints().stream()
-                        .filter(url -> !url.equals(lab.live().urls(turtle).client()))
-                        .toList();
-        var why =
-                new LearnerPromotion(new GatewayCluster(others, PROBE), Clock.SYSTEM)
-                        .await(joined.id(), PROMOTE_TIMEOUT);
+        var others = endpoints().stream()
+                .filter(url -> !url.equals(lab.live().urls(turtle).client()))
+                .toList();
+        var why = new LearnerPromotion(new GatewayCluster(others, PROBE), Clock.SYSTEM)
+                .await(joined.id(), PROMOTE_TIMEOUT);
         if (why.isPresent()) {
             throw new AssertionError(turtle.name() + " gets no vote: " + why.get());
         }

@@ -20,7 +20,8 @@ class ProcessGroupIT {
     private static boolean hasEnded(ProcessGroup printedItsPid) {
         long pid = Long.parseLong(printedItsPid.output().strip());
         return Waits.until(
-                TIMEOUT, () -> ProcessHandle.of(pid).flatMap(it -> it.info().command()).isEmpty());
+                TIMEOUT,
+                () -> ProcessHandle.of(pid).flatMap(it -> it.info().command()).isEmpty());
     }
 
     @Test

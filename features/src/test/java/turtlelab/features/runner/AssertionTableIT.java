@@ -28,9 +28,8 @@ import turtlelab.labctl.cli.test.TestPlan;
 /** The table in which each assertion step is true once, and false once. */
 @StartsCluster
 class AssertionTableIT {
-    private static final Path TABLE =
-            Path.of("src/test/resources/turtlelab/features/runner/assertions.feature")
-                    .toAbsolutePath();
+    private static final Path TABLE = Path.of("src/test/resources/turtlelab/features/runner/assertions.feature")
+            .toAbsolutePath();
 
     /** A scenario has one history, so the step is true in {@code application.feature} instead. */
     private static final String ONCE_PER_SCENARIO = "the history is linearizable";
@@ -38,37 +37,24 @@ class AssertionTableIT {
     @Test
     void noAssertionLacksItsPair() throws IOException {
         var paired = new HashSet<String>(Set.of(ONCE_PER_SCENARIO));
-        ConcurrentEventListener listener =
-                events ->
-                        events.registerHandlerFor(
-                                TestCaseStarted.class,
-                                event -> {
-                                    var patterns =
-                                            event.getTestCase().getTestSteps().stream()
-                                                    .filter(PickleStepTestStep.class::isInstance)
-                                                    .map(
-                                                            it ->
-                                                                    ((PickleStepTestStep) it)
-                                                                            .getPattern())
-                                                    .toList();
-                                    if (Collections.frequency(patterns, patterns.getLast()) > 1) {
-                                        paired.add(patterns.getLast());
-                                    }
-                                });
-        try (var cucumber =
-                new CucumberLauncher(
-                        new TestPlan.Selection(
-                                List.of(TABLE.toUri().toString()), "", "", List.of(), List.of()))) {
+        ConcurrentEventListener listener = events -> events.registerHandlerFor(TestCaseStarted.class, event -> {
+            var patterns = event.getTestCase().getTestSteps().stream()
+                    .filter(PickleStepTestStep.class::isInstance)
+                    .map(it -> ((PickleStepTestStep) it).getPattern())
+                    .toList();
+            if (Collections.frequency(patterns, patterns.getLast()) > 1) {
+                paired.add(patterns.getLast());
+            }
+        });
+        try (var cucumber = new CucumberLauncher(
+                new TestPlan.Selection(List.of(TABLE.toUri().toString()), "", "", List.of(), List.of()))) {
             cucumber.dryRun(listener);
         }
 
-        assertThat(
-                        StepCatalog.methods()
-                                .flatMap(
-                                        it ->
-                                                Stream.of(it.getAnnotationsByType(Then.class))
-                                                        .limit(1))
-                                .map(Then::value))
+        assertThat(StepCatalog.methods()
+                        .flatMap(it ->
+                                Stream.of(it.getAnnotationsByType(Then.class)).limit(1))
+                        .map(Then::value))
                 .isSubsetOf(paired);
     }
 
@@ -77,19 +63,14 @@ class AssertionTableIT {
     @Timeout(1500)
     void eachScenarioFailsAtItsLastStep(@TempDir Path folder) throws Exception {
         var lines = Files.readAllLines(TABLE);
-        var lastSteps =
-                IntStream.rangeClosed(1, lines.size())
-                        .filter(
-                                it ->
-                                        lines.get(it - 1).startsWith("    * ")
-                                                && (it == lines.size() || lines.get(it).isEmpty()))
-                        .mapToObj(it -> TABLE + ":" + it)
-                        .toList();
+        var lastSteps = IntStream.rangeClosed(1, lines.size())
+                .filter(it -> lines.get(it - 1).startsWith("    * ")
+                        && (it == lines.size() || lines.get(it).isEmpty()))
+                .mapToObj(it -> TABLE + ":" + it)
+                .toList();
         var lab = new CommandLineLab(folder, "127.47.3");
 
-        var run =
-                lab.startScript(
-                        "labctl test --no-html --json %s >results".formatted(TABLE), "output");
+        var run = lab.startScript("labctl test --no-html --json %s >results".formatted(TABLE), "output");
         try {
             assertThat(run.waitFor()).as(lab::output).isEqualTo(7);
         } finally {

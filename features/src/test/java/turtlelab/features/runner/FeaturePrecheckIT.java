@@ -28,16 +28,14 @@ class FeaturePrecheckIT {
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private int labctlTest(String feature, String... options) throws IOException {
         Files.writeString(folder.resolve("my test.feature"), feature);
         var out = new PrintStream(output, true, UTF_8);
-        var session =
-                Labctl.session(Map.of(), folder)
-                        .with(
-                                new StdStreams(InputStream.nullInputStream(), out, out),
-                                Terminal.none());
+        var session = Labctl.session(Map.of(), folder)
+                .with(new StdStreams(InputStream.nullInputStream(), out, out), Terminal.none());
         var args = Stream.concat(Stream.of("test", "my test.feature"), Stream.of(options));
         return new Labctl(session).run(args.toArray(String[]::new));
     }
@@ -52,11 +50,7 @@ class FeaturePrecheckIT {
 
     @Test
     void everyUndefinedStepIsReportedWithItsLineAndTheNearestSteps() throws IOException {
-        assertThat(
-                        labctlTest(
-                                START
-                                        + "When Ada writes \"a\" = \"1\"\n"
-                                        + "And the follower is killed\n"))
+        assertThat(labctlTest(START + "When Ada writes \"a\" = \"1\"\n" + "And the follower is killed\n"))
                 .isEqualTo(1);
 
         assertThat(output.toString(UTF_8))
@@ -79,8 +73,7 @@ class FeaturePrecheckIT {
                 "* Ada deletes \"\uFFFD\"; is not UTF-8",
                 "Scenario Outline: z\\n* <a>\\nExamples:\\n| a |; have no rows"
             })
-    void aMistakeThatWouldFailTheRunFailsTheDryRun(String lines, String message)
-            throws IOException {
+    void aMistakeThatWouldFailTheRunFailsTheDryRun(String lines, String message) throws IOException {
         assertThat(labctlTest(START + lines.replace("\\n", "\n"), "--dry-run", "--strict"))
                 .isEqualTo(1);
         assertThat(output.toString(UTF_8)).contains("my test.feature:", message);
@@ -88,8 +81,7 @@ class FeaturePrecheckIT {
 
     @Test
     void naturalSpellingsAreDefined() throws IOException {
-        var steps =
-                """
+        var steps = """
                 * every member is healthy within 1 minute
                 * within 500 ms every node is healthy
                 * "a" and "b" exist for 2 minutes
@@ -118,7 +110,8 @@ class FeaturePrecheckIT {
 
     @Test
     void aByteOrderMarkAndCrlfAreAccepted() throws IOException {
-        assertThat(labctlTest("\uFEFF" + START.replace("\n", "\r\n"), "--dry-run")).isZero();
+        assertThat(labctlTest("\uFEFF" + START.replace("\n", "\r\n"), "--dry-run"))
+                .isZero();
         assertThat(output.toString(UTF_8)).contains("Scenarios: 1");
     }
 
@@ -132,35 +125,22 @@ class FeaturePrecheckIT {
 
     @Test
     void noStepOfAnEarlierReleaseHasBecomeAmbiguous() throws IOException {
-        var library =
-                StepCatalog.methods()
-                        .flatMap(
-                                it ->
-                                        Stream.concat(
-                                                StepCatalog.patterns(it).stream()
-                                                        .map(StepCatalog::withoutKeyword),
-                                                Stream.of(it.getAnnotationsByType(And.class))
-                                                        .map(And::value)))
-                        .toList();
-        var steps =
-                Files.readAllLines(Path.of("src/test/resources/compatibility/13f3e079/steps.txt"))
-                        .stream()
-                        .filter(
-                                it ->
-                                        library.contains(
-                                                it.replaceFirst(
-                                                        "^for \\{int} seconds", "for {duration}")))
-                        .map(it -> it.replace("the fault {string}", "the fault \"halves\""))
-                        .map(
-                                it ->
-                                        "* "
-                                                + it.replace("{string}", "\"s\"")
-                                                        .replace("{int}", "3")
-                                                        .replace("{limit}", "3 seconds")
-                                                        .replace("{client}", "Ada")
-                                                        .replace("{turtle}", "turtle1")
-                                                        .replace("(s)", "s"))
-                        .toList();
+        var library = StepCatalog.methods()
+                .flatMap(it -> Stream.concat(
+                        StepCatalog.patterns(it).stream().map(StepCatalog::withoutKeyword),
+                        Stream.of(it.getAnnotationsByType(And.class)).map(And::value)))
+                .toList();
+        var steps = Files.readAllLines(Path.of("src/test/resources/compatibility/13f3e079/steps.txt")).stream()
+                .filter(it -> library.contains(it.replaceFirst("^for \\{int} seconds", "for {duration}")))
+                .map(it -> it.replace("the fault {string}", "the fault \"halves\""))
+                .map(it -> "* "
+                        + it.replace("{string}", "\"s\"")
+                                .replace("{int}", "3")
+                                .replace("{limit}", "3 seconds")
+                                .replace("{client}", "Ada")
+                                .replace("{turtle}", "turtle1")
+                                .replace("(s)", "s"))
+                .toList();
 
         assertThat(steps).hasSizeGreaterThan(60);
         assertThat(labctlTest(START + String.join("\n", steps), "--dry-run"))

@@ -10,10 +10,7 @@ class StepDurationsTest {
 
     @Test
     void aFailedExampleEndsWhenTheNextOneStarts() {
-        var outcome =
-                (ObjectNode)
-                        Json.read(
-                                """
+        var outcome = (ObjectNode) Json.read("""
                                 {"startTime": "T00Z", "endTime": "T20Z", "duration": 7000,
                                   "testSteps": [
                                   {"startTime": "T00Z", "duration": 7000},
@@ -22,8 +19,7 @@ class StepDurationsTest {
                                     {"startTime": "T11Z", "duration": 27000},
                                     {"startTime": "T12Z", "duration": 0}]},
                                   {"startTime": "T12Z", "duration": 26000}]}
-                                """
-                                        .replace("\"T", "\"2026-01-01T10:00:"));
+                                """.replace("\"T", "\"2026-01-01T10:00:"));
 
         StepDurations.correct(outcome);
 

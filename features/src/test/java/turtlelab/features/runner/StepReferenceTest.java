@@ -16,8 +16,7 @@ import turtlelab.features.steps.StepDoc;
 /** Generates the manual's step reference; {@code -Ddocs.update} writes it. */
 class StepReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/steps.md");
-    private static final String INTRODUCTION =
-            """
+    private static final String INTRODUCTION = """
             # Step reference
 
             Generated from `labctl test --steps`. [Acceptance tests](../guide/acceptance-tests.md)
@@ -33,9 +32,7 @@ class StepReferenceTest {
                 topic = step.topic();
                 page.append("\n## %s\n\n| step | meaning |\n| --- | --- |\n".formatted(topic));
             }
-            page.append(
-                    "| `%s` | %s |\n"
-                            .formatted(String.join("`<br>`", step.patterns()), step.description()));
+            page.append("| `%s` | %s |\n".formatted(String.join("`<br>`", step.patterns()), step.description()));
         }
         if (Boolean.getBoolean("docs.update")) {
             Files.writeString(PAGE, page);
@@ -46,18 +43,10 @@ class StepReferenceTest {
     @Test
     void everyStepOfTheLibraryIsListed() {
         var defined =
-                ReflectionSupport.findAllClassesInPackage(
-                                StepDoc.class.getPackageName(), _ -> true, _ -> true)
-                        .stream()
+                ReflectionSupport.findAllClassesInPackage(StepDoc.class.getPackageName(), _ -> true, _ -> true).stream()
                         .flatMap(it -> Stream.of(it.getDeclaredMethods()))
-                        .flatMap(
-                                it ->
-                                        Stream.of(Given.class, When.class, Then.class)
-                                                .flatMap(
-                                                        type ->
-                                                                Stream.of(
-                                                                        it.getAnnotationsByType(
-                                                                                type))));
+                        .flatMap(it -> Stream.of(Given.class, When.class, Then.class)
+                                .flatMap(type -> Stream.of(it.getAnnotationsByType(type))));
 
         assertThat(StepCatalog.steps().stream().flatMap(it -> it.patterns().stream()))
                 .hasSize((int) defined.count());

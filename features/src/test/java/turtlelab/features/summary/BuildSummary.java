@@ -36,8 +36,7 @@ public final class BuildSummary {
         }
 
         String line() {
-            return "== %s: %d passed, %d failed, %d skipped"
-                    .formatted(name, passed, failed, skipped);
+            return "== %s: %d passed, %d failed, %d skipped".formatted(name, passed, failed, skipped);
         }
     }
 
@@ -70,8 +69,7 @@ public final class BuildSummary {
 
     private static boolean isReport(Path file) {
         return file.getFileName().toString().matches("TEST-.*\\.xml")
-                && (file.getParent().endsWith(UNIT_REPORTS)
-                        || file.getParent().endsWith(INTEGRATION_REPORTS));
+                && (file.getParent().endsWith(UNIT_REPORTS) || file.getParent().endsWith(INTEGRATION_REPORTS));
     }
 
     private static boolean isSince(Instant start, Path file) throws IOException {
@@ -111,8 +109,7 @@ public final class BuildSummary {
 
     /** A condition gives a message, and an assumption a stack trace. */
     private static String reason(Element skip) {
-        var text =
-                skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
+        var text = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
         var line = text.strip().lines().findFirst().orElse("no reason given");
         return line.replaceFirst("(?i)^([\\w.]+Exception: |Assumption failed: |skipped: )+", "");
     }
@@ -120,8 +117,7 @@ public final class BuildSummary {
     /** {@code .ci/run} and {@code .ci/full} recognize the lines with "Skipped". */
     List<String> lines() {
         var lines = new ArrayList<>(List.of(unit.line(), integration.line()));
-        skipReasons.forEach(
-                (reason, count) -> lines.add("== Skipped: %s (%d)".formatted(reason, count)));
+        skipReasons.forEach((reason, count) -> lines.add("== Skipped: %s (%d)".formatted(reason, count)));
         return lines;
     }
 

@@ -14,15 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 class BuildSummaryTest {
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
 
-    @TempDir Path project;
+    @TempDir
+    Path project;
 
     @Test
     void aSkippedTestIsNotCountedAsPassedAndHasItsReason() throws IOException {
         write("node/target/surefire-reports", START, "<testcase/><testcase><error/></testcase>");
-        write(
-                "labctl/drivers/target/failsafe-reports",
-                START,
-                """
+        write("labctl/drivers/target/failsafe-reports", START, """
                 <testcase/>
                 <testcase><failure/></testcase>
                 <testcase><skipped message="not installed: etcdctl"/></testcase>
@@ -44,8 +42,7 @@ class BuildSummaryTest {
     void aBuildWithOnlyTheReportsOfAnEarlierOneFails() throws IOException {
         write("node/target/surefire-reports", START.minusSeconds(1), "<testcase/>");
 
-        assertThatThrownBy(BuildSummary.read(project, START)::requirePassedTest)
-                .hasMessageContaining("no test passed");
+        assertThatThrownBy(BuildSummary.read(project, START)::requirePassedTest).hasMessageContaining("no test passed");
     }
 
     private void write(String folder, Instant time, String tests) throws IOException {

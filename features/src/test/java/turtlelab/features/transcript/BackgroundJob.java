@@ -26,17 +26,14 @@ record BackgroundJob(Path scratch) {
     }
 
     /** Waits for the expected output or, if there is none, until the output stops. */
-    IsolatedShell.Result run(String command, ExpectedOutput expected, IsolatedShell isolatedShell)
-            throws IOException {
+    IsolatedShell.Result run(String command, ExpectedOutput expected, IsolatedShell isolatedShell) throws IOException {
         var file = Files.createTempFile(scratch, "behind", ".log");
         var answer = isolatedShell.run("{ %s\n} </dev/null >'%s' 2>&1".formatted(command, file));
         try {
             if (expected.isUnspecified()) {
-                Deadline.in(READY_WITHIN, Clock.SYSTEM)
-                        .await(POLL_INTERVAL, new IdleCheck(file)::isIdle);
+                Deadline.in(READY_WITHIN, Clock.SYSTEM).await(POLL_INTERVAL, new IdleCheck(file)::isIdle);
             } else {
-                Deadline.in(OUTPUT_TIMEOUT, Clock.SYSTEM)
-                        .await(POLL_INTERVAL, () -> expected.matches(read(file)));
+                Deadline.in(OUTPUT_TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> expected.matches(read(file)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -41,11 +41,9 @@ enum BlockRequirement {
             case ETCD -> HostTools.findMissing(environment, "etcd");
             case PATRONI -> HostTools.findMissing(environment, "patroni");
             case DOCKER, MACHINES, MAVEN, RELEASES ->
-                    List.of(System.getProperty(OPT_IN_PROPERTY, "").split("\\W+"))
-                                    .contains(toString())
-                            ? Optional.empty()
-                            : Optional.of(
-                                    "played only with -D%s=%s".formatted(OPT_IN_PROPERTY, this));
+                List.of(System.getProperty(OPT_IN_PROPERTY, "").split("\\W+")).contains(toString())
+                        ? Optional.empty()
+                        : Optional.of("played only with -D%s=%s".formatted(OPT_IN_PROPERTY, this));
         };
     }
 

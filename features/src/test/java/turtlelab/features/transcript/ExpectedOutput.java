@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 record ExpectedOutput(List<String> lines) {
 
     private static final String WILDCARD = "…";
-    private static final LinePlaceholders PLACEHOLDERS =
-            new LinePlaceholders(Pattern.compile(WILDCARD), _ -> ".*");
+    private static final LinePlaceholders PLACEHOLDERS = new LinePlaceholders(Pattern.compile(WILDCARD), _ -> ".*");
 
     /** All text up to where a line begins. */
     private static final String ANY_LINES = "(?s:.*)(?<![^\\n])";
@@ -23,11 +22,10 @@ record ExpectedOutput(List<String> lines) {
     }
 
     boolean matches(String text) {
-        var pattern =
-                plain(String.join("\n", lines))
-                        .lines()
-                        .map(ExpectedOutput::patternOf)
-                        .collect(Collectors.joining());
+        var pattern = plain(String.join("\n", lines))
+                .lines()
+                .map(ExpectedOutput::patternOf)
+                .collect(Collectors.joining());
         return Pattern.matches(pattern, plain(text));
     }
 
@@ -36,10 +34,9 @@ record ExpectedOutput(List<String> lines) {
     }
 
     private static String plain(String text) {
-        var lines =
-                OutputMask.normalize(text)
-                        .lines()
-                        .map(line -> line.replaceAll("\\s+", " ").stripTrailing());
+        var lines = OutputMask.normalize(text)
+                .lines()
+                .map(line -> line.replaceAll("\\s+", " ").stripTrailing());
         return lines.collect(Collectors.joining("\n")).strip() + "\n";
     }
 }

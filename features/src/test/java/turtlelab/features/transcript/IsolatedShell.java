@@ -57,8 +57,7 @@ final class IsolatedShell implements AutoCloseable {
         try {
             var trial = isolated("ip", "link", "set", "lo", "up").start();
             trial.getInputStream().readAllBytes();
-            return trial.waitFor(TestTimeouts.seconds(10), TimeUnit.SECONDS)
-                    && trial.exitValue() == 0;
+            return trial.waitFor(TestTimeouts.seconds(10), TimeUnit.SECONDS) && trial.exitValue() == 0;
         } catch (IOException _) {
             return false;
         } catch (InterruptedException _) {
@@ -72,8 +71,7 @@ final class IsolatedShell implements AutoCloseable {
      *
      * @param timeout for each command
      */
-    static IsolatedShell open(Path folder, Map<String, String> environment, Duration timeout)
-            throws IOException {
+    static IsolatedShell open(Path folder, Map<String, String> environment, Duration timeout) throws IOException {
         var builder = isolated(SHELL.toArray(String[]::new)).directory(folder.toFile());
         builder.environment().keySet().removeIf(it -> it.startsWith("ETCD"));
         builder.environment().putAll(environment);
@@ -86,8 +84,7 @@ final class IsolatedShell implements AutoCloseable {
      *
      * @param timeout for each command
      */
-    static IsolatedShell strict(Path project, Map<String, String> environment, Duration timeout)
-            throws IOException {
+    static IsolatedShell strict(Path project, Map<String, String> environment, Duration timeout) throws IOException {
         var words = new ArrayList<>(List.of(project.resolve(".ci/alone").toString()));
         words.addAll(SHELL);
         var builder = new ProcessBuilder(words).directory(project.toFile());

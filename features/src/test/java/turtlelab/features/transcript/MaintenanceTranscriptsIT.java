@@ -15,7 +15,9 @@ import turtlelab.labctl.lab.Engine;
 class MaintenanceTranscriptsIT {
 
     private final Engine engine = TranscriptRunner.chosenEngine();
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @BeforeAll
     static void build() throws Exception {
@@ -25,10 +27,7 @@ class MaintenanceTranscriptsIT {
     @ParameterizedTest
     @ValueSource(strings = {"full_disk.transcript", "snapshot.transcript"})
     void everyOutputMatchesTheTranscript(String name) throws IOException {
-        var own =
-                engine == Engine.ETCD
-                        ? TranscriptRunner.Etcdctl.DEBIANS
-                        : TranscriptRunner.Etcdctl.OURS;
+        var own = engine == Engine.ETCD ? TranscriptRunner.Etcdctl.DEBIANS : TranscriptRunner.Etcdctl.OURS;
         TranscriptRunner.on(engine, folder, own).run("", name);
     }
 }

@@ -24,13 +24,12 @@ class ManualIT {
 
     private static final Path PROJECT = ProgramLocator.home().orElseThrow();
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     @BeforeAll
     static void build() {
-        assumeTrue(
-                IsolatedShell.isSupported(),
-                "this machine lets users have no network of their own");
+        assumeTrue(IsolatedShell.isSupported(), "this machine lets users have no network of their own");
         BuiltPrograms.program("node/bin/turtled");
         BuiltPrograms.program("labctl/bin/labctl");
         BuiltPrograms.program("labctl/bin/etcdctl");
@@ -43,10 +42,9 @@ class ManualIT {
         if (!asked.isBlank()) return Stream.of(asked.strip().split("[,\\s]+"));
         try (var docs = Files.walk(PROJECT.resolve("docs"))) {
             var names = docs.map(page -> PROJECT.relativize(page).toString());
-            var pages =
-                    names.filter(name -> name.endsWith(".md") && !name.contains("/decisions/"))
-                            .sorted()
-                            .toList();
+            var pages = names.filter(name -> name.endsWith(".md") && !name.contains("/decisions/"))
+                    .sorted()
+                    .toList();
             return Stream.concat(Stream.of("README.md"), pages.stream());
         }
     }

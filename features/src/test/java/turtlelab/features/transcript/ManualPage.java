@@ -24,11 +24,7 @@ record ManualPage(String name, List<Exchange> exchanges) {
      * @param line its line number
      * @param requirement its block's host requirement
      */
-    record Exchange(
-            int line,
-            Optional<BlockRequirement> requirement,
-            String command,
-            List<String> expected) {}
+    record Exchange(int line, Optional<BlockRequirement> requirement, String command, List<String> expected) {}
 
     /**
      * Parses a page.
@@ -43,10 +39,7 @@ record ManualPage(String name, List<Exchange> exchanges) {
             if (fence.matches()) {
                 int end = end(lines, i + 1, fence.group(2));
                 if (fence.group(3).equals("console")) {
-                    var requirement =
-                            i == 0
-                                    ? Optional.<BlockRequirement>empty()
-                                    : requirement(lines.get(i - 1));
+                    var requirement = i == 0 ? Optional.<BlockRequirement>empty() : requirement(lines.get(i - 1));
                     var margin = fence.group(1).length();
                     var session = new Session(name, i + 2, requirement);
                     lines.subList(i + 1, end).forEach(line -> session.take(line, margin));
@@ -66,9 +59,7 @@ record ManualPage(String name, List<Exchange> exchanges) {
 
     private static Optional<BlockRequirement> requirement(String before) {
         var needs = NEEDS.matcher(before);
-        return needs.matches()
-                ? Optional.of(BlockRequirement.of(needs.group(1)))
-                : Optional.empty();
+        return needs.matches() ? Optional.of(BlockRequirement.of(needs.group(1))) : Optional.empty();
     }
 
     /** A block that is read line by line. */
@@ -95,8 +86,7 @@ record ManualPage(String name, List<Exchange> exchanges) {
                 begun = next;
                 command.add(line.substring(PROMPT.length()));
             } else if (command.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "%s:%d: no command is above this: %s".formatted(page, next, line));
+                throw new IllegalArgumentException("%s:%d: no command is above this: %s".formatted(page, next, line));
             } else if (continues(line)) {
                 command.add(line.replaceFirst("^> ?", ""));
             } else {

@@ -12,9 +12,7 @@ class ManualPageTest {
 
     @Test
     void aBlockHasCommandsAndTheirExpectedOutput() {
-        var page =
-                page(
-                        """
+        var page = page("""
                         # A page
                         ```console
                         $ labctl up   # heals
@@ -25,16 +23,12 @@ class ManualPageTest {
                         ```
                         """);
         assertThat(page.exchanges())
-                .containsExactly(
-                        exchange(3, "labctl up   # heals", "…", "healthy", ""),
-                        exchange(7, "labctl down"));
+                .containsExactly(exchange(3, "labctl up   # heals", "…", "healthy", ""), exchange(7, "labctl down"));
     }
 
     @Test
     void aCommandContinuesAfterABackslashOrASecondaryPrompt() {
-        var page =
-                page(
-                        """
+        var page = page("""
                         ~~~console
                         $ A=1 \\
                         >   turtled \\
@@ -58,9 +52,7 @@ class ManualPageTest {
 
     @Test
     void otherBlocksAreNotTyped() {
-        var page =
-                page(
-                        """
+        var page = page("""
                         ```yaml
                         $ no
                         ```
@@ -79,9 +71,7 @@ class ManualPageTest {
 
     @Test
     void aCommentSaysWhatTheBlockUnderItNeeds() {
-        var page =
-                page(
-                        """
+        var page = page("""
                         <!-- needs root -->
                         ```console
                         $ a

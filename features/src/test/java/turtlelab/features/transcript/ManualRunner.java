@@ -26,19 +26,20 @@ record ManualRunner(Path project, Path scratch) {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
 
     /** The inherited variables: where Java and containers are. */
-    private static final Set<String> INHERITED_VARIABLES =
-            Set.of(
-                    "HOME",
-                    "USER",
-                    "JAVA_HOME",
-                    "TURTLE_JAVA_HOME",
-                    "LAB_CONTAINERS",
-                    "CONTAINERS_STORAGE_CONF",
-                    "DOCKER_HOST");
+    private static final Set<String> INHERITED_VARIABLES = Set.of(
+            "HOME",
+            "USER",
+            "JAVA_HOME",
+            "TURTLE_JAVA_HOME",
+            "LAB_CONTAINERS",
+            "CONTAINERS_STORAGE_CONF",
+            "DOCKER_HOST");
 
     void run(ManualPage page) throws IOException {
         var checkout = new GitCheckout(project);
-        assertThat(project.resolve(".lab")).as("a lab is raised here: labctl down").doesNotExist();
+        assertThat(project.resolve(".lab"))
+                .as("a lab is raised here: labctl down")
+                .doesNotExist();
         var before = checkout.extras();
         try {
             execute(page);
@@ -55,31 +56,25 @@ record ManualRunner(Path project, Path scratch) {
     private void execute(ManualPage page) throws IOException {
         try (var isolatedShell = IsolatedShell.strict(project, environment(), TIMEOUT)) {
             for (var exchange : page.exchanges()) {
-                var lacking =
-                        exchange.requirement()
-                                .flatMap(requirement -> requirement.unmetReason(System.getenv()));
+                var lacking = exchange.requirement().flatMap(requirement -> requirement.unmetReason(System.getenv()));
                 if (lacking.isEmpty()) {
                     execute(page, exchange, isolatedShell);
                 } else {
                     System.err.printf("skipped: %s: %s%n", location(page, exchange), lacking.get());
                 }
             }
-            assertThat(isolatedShell.exit()).as("what %s leaves behind", page.name()).isEmpty();
+            assertThat(isolatedShell.exit())
+                    .as("what %s leaves behind", page.name())
+                    .isEmpty();
         }
     }
 
-    private void execute(ManualPage page, Exchange exchange, IsolatedShell isolatedShell)
-            throws IOException {
+    private void execute(ManualPage page, Exchange exchange, IsolatedShell isolatedShell) throws IOException {
         var expectedOutput = new ExpectedOutput(exchange.expected());
-        var result =
-                BackgroundJob.isBackground(exchange.command())
-                        ? new BackgroundJob(scratch)
-                                .run(exchange.command(), expectedOutput, isolatedShell)
-                        : isolatedShell.run("{ " + exchange.command() + "\n} </dev/null");
-        boolean isRight =
-                expectedOutput.isUnspecified()
-                        ? result.succeeded()
-                        : expectedOutput.matches(result.text());
+        var result = BackgroundJob.isBackground(exchange.command())
+                ? new BackgroundJob(scratch).run(exchange.command(), expectedOutput, isolatedShell)
+                : isolatedShell.run("{ " + exchange.command() + "\n} </dev/null");
+        boolean isRight = expectedOutput.isUnspecified() ? result.succeeded() : expectedOutput.matches(result.text());
         if (result.code().isEmpty() || !isRight) {
             fail(
                     "%s%n-- expected%n%s%n-- said%n%s",
@@ -92,9 +87,7 @@ record ManualRunner(Path project, Path scratch) {
     }
 
     private static String expected(ExpectedOutput expectedOutput) {
-        return expectedOutput.isUnspecified()
-                ? "[exit code 0]"
-                : String.join("\n", expectedOutput.lines());
+        return expectedOutput.isUnspecified() ? "[exit code 0]" : String.join("\n", expectedOutput.lines());
     }
 
     private static String explained(IsolatedShell.Result result) {

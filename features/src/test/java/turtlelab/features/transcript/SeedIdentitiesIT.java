@@ -13,7 +13,8 @@ import turtlelab.common.fixture.LongTags;
 @Tag(LongTags.EXTENDED)
 class SeedIdentitiesIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @BeforeAll
     static void build() throws Exception {
@@ -22,9 +23,7 @@ class SeedIdentitiesIT {
 
     @Test
     void membersAddedAtThePostsTimestampsGetItsMemberIds() throws IOException {
-        TranscriptRunner.clocked(
-                        folder,
-                        List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS))
+        TranscriptRunner.clocked(folder, List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS))
                 .run("", "identities.transcript");
     }
 }

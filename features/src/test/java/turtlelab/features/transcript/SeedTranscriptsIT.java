@@ -25,7 +25,9 @@ class SeedTranscriptsIT {
     private static final String TO_FIVE = "grow_to_five.transcript";
 
     private final Engine engine = TranscriptRunner.chosenEngine();
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @BeforeAll
     static void build() throws Exception {
@@ -52,8 +54,7 @@ class SeedTranscriptsIT {
 
     @Test
     void labctlWritesTheSettingsThatTheThreeStartWith() throws IOException {
-        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS)
-                .run("", "settings.transcript");
+        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS).run("", "settings.transcript");
     }
 
     @ParameterizedTest

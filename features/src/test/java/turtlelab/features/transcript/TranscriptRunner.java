@@ -32,8 +32,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
 
     /** Keeps a slow host from changing the output. */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             #!/bin/sh
             case $ETCDCTL_API in
                 3) exec %1$s --command-timeout 20s "$@" ;;
@@ -42,8 +41,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
             """;
 
     /** The class path begins as the launcher's does, so that its AOT cache fits. */
-    private static final String CLOCKED =
-            """
+    private static final String CLOCKED = """
             . '%1$s/labctl/launcher/flags'
             exec '%3$s/bin/java' $flags -Xmx128m \
             '-XX:AOTCache=%2$s/turtled.aot' \
@@ -77,9 +75,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
 
     /** Builds the programs once in advance, instead of at the first command. */
     static void build() {
-        assumeTrue(
-                IsolatedShell.isSupported(),
-                "this machine lets users have no network of their own");
+        assumeTrue(IsolatedShell.isSupported(), "this machine lets users have no network of their own");
         BuiltPrograms.program("node/bin/turtled");
         BuiltPrograms.program("labctl/bin/etcdctl");
     }
@@ -89,10 +85,10 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         if (clocked) {
             var target = HOME.resolve("node/target");
             assumeTrue(
-                    Files.exists(
-                            target.resolve("test-classes/turtlelab/node/app/ClockedNode.class")),
+                    Files.exists(target.resolve("test-classes/turtlelab/node/app/ClockedNode.class")),
                     "the tests of turtled are not built (./mvnw test-compile)");
-            return CLOCKED.formatted(HOME, target, System.getProperty("java.home")).strip();
+            return CLOCKED.formatted(HOME, target, System.getProperty("java.home"))
+                    .strip();
         }
         var program = engine == ETCD ? Path.of("/usr/bin/etcd") : HOME.resolve("node/bin/turtled");
         assumeTrue(Files.isExecutable(program), program + " is not installed");
@@ -114,18 +110,17 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         var quickest = Files.isExecutable(DEBIANS) ? Etcdctl.DEBIANS : Etcdctl.OURS;
         link("bin/probe", SCRIPT.formatted(quickest.program()));
         Files.copy(HOME.resolve("lab.yaml"), folder.resolve("lab.yaml"));
-        var environment =
-                Map.of(
-                        "TOOLS",
-                        folder.resolve("bin") + ":" + requireNonNull(System.getenv("PATH")),
-                        "ETCDCTL_API",
-                        "2",
-                        "ETCD_ENABLE_V2",
-                        "true",
-                        "CLOCK",
-                        folder.resolve("clock").toString(),
-                        "ORDER",
-                        order);
+        var environment = Map.of(
+                "TOOLS",
+                folder.resolve("bin") + ":" + requireNonNull(System.getenv("PATH")),
+                "ETCDCTL_API",
+                "2",
+                "ETCD_ENABLE_V2",
+                "true",
+                "CLOCK",
+                folder.resolve("clock").toString(),
+                "ORDER",
+                order);
         try (var isolatedShell = IsolatedShell.open(folder, environment, TIMEOUT)) {
             select(etcdctls.getFirst(), isolatedShell);
             isolatedShell.run(resource("prelude.sh"));
@@ -135,8 +130,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         }
     }
 
-    private void execute(ShellTranscript transcript, IsolatedShell isolatedShell)
-            throws IOException {
+    private void execute(ShellTranscript transcript, IsolatedShell isolatedShell) throws IOException {
         for (var exchange : transcript.exchanges()) {
             boolean isForEach = exchange.command().contains("etcdctl ");
             for (var each : isForEach ? etcdctls : etcdctls.subList(0, 1)) {

@@ -17,9 +17,8 @@ import turtlelab.drivers.vagrant.VagrantDriver;
 public final class Drivers {
 
     /** The driver names with short descriptions, for messages. */
-    public static final String NAMES =
-            "local (processes), netns (network namespaces, root), docker (containers, also"
-                    + " podman's), vagrant (virtual machines), cloud (instances)";
+    public static final String NAMES = "local (processes), netns (network namespaces, root), docker (containers, also"
+            + " podman's), vagrant (virtual machines), cloud (instances)";
 
     private Drivers() {}
 
@@ -57,7 +56,6 @@ public final class Drivers {
     }
 
     private static LabException unknown(String name) {
-        return LabException.invalid(
-                "there is no driver '%s'; this labctl has: %s".formatted(name, NAMES));
+        return LabException.invalid("there is no driver '%s'; this labctl has: %s".formatted(name, NAMES));
     }
 }

@@ -74,8 +74,7 @@ final class CommandLocator {
 
     private static boolean takesValue(String arg, List<FlagSpec> own) {
         var name = arg.replaceFirst("^--?", "");
-        Predicate<FlagSpec> isIt =
-                it -> it.name().equals(name) || name.equals(String.valueOf(it.letter()));
+        Predicate<FlagSpec> isIt = it -> it.name().equals(name) || name.equals(String.valueOf(it.letter()));
         return Stream.of(V2Flags.GLOBAL, V3Flags.GLOBAL, own)
                 .flatMap(List::stream)
                 .filter(FlagSpec::takesAValue)

@@ -17,26 +17,25 @@ enum EtcdctlApi {
     V2,
     V3;
 
-    private static final Set<String> ONLY_V2 =
-            Set.of(
-                    "set",
-                    "mk",
-                    "rm",
-                    "ls",
-                    "mkdir",
-                    "rmdir",
-                    "setdir",
-                    "update",
-                    "updatedir",
-                    "cluster-health",
-                    "backup",
-                    "exec-watch",
-                    "user remove",
-                    "user grant",
-                    "user revoke",
-                    "role remove",
-                    "role grant",
-                    "role revoke");
+    private static final Set<String> ONLY_V2 = Set.of(
+            "set",
+            "mk",
+            "rm",
+            "ls",
+            "mkdir",
+            "rmdir",
+            "setdir",
+            "update",
+            "updatedir",
+            "cluster-health",
+            "backup",
+            "exec-watch",
+            "user remove",
+            "user grant",
+            "user revoke",
+            "role remove",
+            "role grant",
+            "role revoke");
 
     /** Returns the version in {@code ETCDCTL_API}, if set. */
     static Optional<EtcdctlApi> fromEnvironment(Map<String, String> environment) {
@@ -58,11 +57,10 @@ enum EtcdctlApi {
     static EtcdctlApi infer(List<String> args, List<String> commands) {
         var command = String.join(" ", commands.stream().limit(1).toList());
         var subcommand = String.join(" ", commands.stream().limit(2).toList());
-        boolean isV2 =
-                ONLY_V2.contains(command)
-                        || (ONLY_V2.contains(subcommand) && !isAbbreviation(subcommand, commands))
-                        || isPositionalChange(subcommand, args, commands)
-                        || hasV2Flag(args, commands);
+        boolean isV2 = ONLY_V2.contains(command)
+                || (ONLY_V2.contains(subcommand) && !isAbbreviation(subcommand, commands))
+                || isPositionalChange(subcommand, args, commands)
+                || hasV2Flag(args, commands);
         return isV2 ? V2 : V3;
     }
 
@@ -72,8 +70,7 @@ enum EtcdctlApi {
     }
 
     /** {@code member add NAME URL} and {@code member update ID URLS}. */
-    private static boolean isPositionalChange(
-            String subcommand, List<String> args, List<String> commands) {
+    private static boolean isPositionalChange(String subcommand, List<String> args, List<String> commands) {
         boolean takesUrls = subcommand.equals("member add") || subcommand.equals("member update");
         boolean isV3 = args.stream().anyMatch(it -> it.startsWith("--peer-urls"));
         return takesUrls && !isV3 && commands.size() == 4;
@@ -90,14 +87,12 @@ enum EtcdctlApi {
                 .takeWhile(it -> !it.equals("--"))
                 .filter(it -> it.startsWith("-"))
                 .map(it -> it.replaceFirst("^--?", "").replaceFirst("=.*$", ""))
-                .anyMatch(
-                        it ->
-                                isIn(it, V2Flags.GLOBAL, v2.orElseGet(List::of))
-                                        && !isIn(it, V3Flags.GLOBAL, v3));
+                .anyMatch(it -> isIn(it, V2Flags.GLOBAL, v2.orElseGet(List::of)) && !isIn(it, V3Flags.GLOBAL, v3));
     }
 
     private static boolean isIn(String name, List<FlagSpec> global, List<FlagSpec> own) {
         return Stream.concat(global.stream(), own.stream())
-                .anyMatch(it -> it.name().equals(name) || String.valueOf(it.letter()).equals(name));
+                .anyMatch(it ->
+                        it.name().equals(name) || String.valueOf(it.letter()).equals(name));
     }
 }

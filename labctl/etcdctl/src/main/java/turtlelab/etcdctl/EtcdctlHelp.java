@@ -11,8 +11,7 @@ import turtlelab.etcdctl.v3.V3Subcommand;
 /** The output of {@code --help}. */
 final class EtcdctlHelp {
 
-    private static final String OVERVIEW =
-            """
+    private static final String OVERVIEW = """
             An etcdctl-compatible client for any etcd-compatible cluster.
 
             Usage: etcdctl [flags] COMMAND [arguments]      (or: labctl ctl ...)
@@ -91,7 +90,6 @@ final class EtcdctlHelp {
     private static void flag(FlagSpec flag, PrintStream out) {
         var letter = flag.letter() == FlagSpec.NO_LETTER ? "" : ", -" + flag.letter();
         var value = flag.takesAValue() ? " " + flag.kind() : "";
-        out.println(
-                "  %-32s %s".formatted("--" + flag.name() + letter + value, flag.description()));
+        out.println("  %-32s %s".formatted("--" + flag.name() + letter + value, flag.description()));
     }
 }

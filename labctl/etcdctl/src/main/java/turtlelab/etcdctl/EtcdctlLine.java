@@ -35,29 +35,22 @@ public record EtcdctlLine(String command, ParsedFlags flags) {
         if (words.isEmpty() || words.getFirst().equals("help")) {
             return HELP;
         }
-        var api =
-                EtcdctlApi.fromEnvironment(environment)
-                        .orElseGet(() -> EtcdctlApi.infer(args, words));
+        var api = EtcdctlApi.fromEnvironment(environment).orElseGet(() -> EtcdctlApi.infer(args, words));
         if (api == EtcdctlApi.V2) {
             var command = V2Subcommand.of(words).orElseThrow(() -> unknown(words));
-            return of(
-                    "v2",
-                    command.words(),
-                    new GoFlags(concat(V2Flags.GLOBAL, command.flags())).parse(args));
+            return of("v2", command.words(), new GoFlags(concat(V2Flags.GLOBAL, command.flags())).parse(args));
         }
         if (EtcdctlMain.asksForHelp(args)) {
             return HELP;
         }
-        var command =
-                V3Subcommand.of(V3Subcommand.complete(words)).orElseThrow(() -> unknown(words));
+        var command = V3Subcommand.of(V3Subcommand.complete(words)).orElseThrow(() -> unknown(words));
         if (command == V3Subcommand.WATCH && args.contains("--")) {
             return new EtcdctlLine("v3 watch --", new ParsedFlags());
         }
         return of(
                 "v3",
                 command.words(),
-                new Pflags(concat(V3Flags.GLOBAL, command.flags()))
-                        .parse(CommandLocator.complete(args)));
+                new Pflags(concat(V3Flags.GLOBAL, command.flags())).parse(CommandLocator.complete(args)));
     }
 
     private static EtcdctlLine of(String api, String name, ParsedFlags flags) {
@@ -66,24 +59,25 @@ public record EtcdctlLine(String command, ParsedFlags flags) {
         if (Collections.indexOfSubList(all, words) != 0) {
             throw unknown(all);
         }
-        return new EtcdctlLine(
-                api + " " + name, flags.withArgs(all.subList(words.size(), all.size())));
+        return new EtcdctlLine(api + " " + name, flags.withArgs(all.subList(words.size(), all.size())));
     }
 
     /** Every {@link #command} with the long names of its flags. */
     public static Map<String, List<String>> listCommands() {
-        var all =
-                new TreeMap<String, List<String>>(
-                        Map.of(HELP.command, List.of(), "v3 watch --", List.of()));
+        var all = new TreeMap<String, List<String>>(Map.of(HELP.command, List.of(), "v3 watch --", List.of()));
         for (var it : V3Subcommand.values()) {
             all.put(
                     "v3 " + it.words(),
-                    concat(V3Flags.GLOBAL, it.flags()).stream().map(FlagSpec::name).toList());
+                    concat(V3Flags.GLOBAL, it.flags()).stream()
+                            .map(FlagSpec::name)
+                            .toList());
         }
         for (var it : V2Subcommand.values()) {
             all.put(
                     "v2 " + it.words(),
-                    concat(V2Flags.GLOBAL, it.flags()).stream().map(FlagSpec::name).toList());
+                    concat(V2Flags.GLOBAL, it.flags()).stream()
+                            .map(FlagSpec::name)
+                            .toList());
         }
         return all;
     }
@@ -93,8 +87,7 @@ public record EtcdctlLine(String command, ParsedFlags flags) {
     }
 
     private static GoFlagException unknown(List<String> words) {
-        return new GoFlagException(
-                "unknown command `%s`: see `etcdctl help`"
-                        .formatted(String.join(" ", words.stream().limit(2).toList())));
+        return new GoFlagException("unknown command `%s`: see `etcdctl help`"
+                .formatted(String.join(" ", words.stream().limit(2).toList())));
     }
 }

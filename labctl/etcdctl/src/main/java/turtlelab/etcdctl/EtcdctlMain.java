@@ -53,16 +53,13 @@ public final class EtcdctlMain {
     public static List<String> complete(List<String> args, Map<String, String> environment) {
         var api = environment.getOrDefault("ETCDCTL_API", "");
         boolean isV3 =
-                api.isEmpty()
-                        ? EtcdctlApi.infer(args, CommandLocator.of(args)) == EtcdctlApi.V3
-                        : api.equals("3");
+                api.isEmpty() ? EtcdctlApi.infer(args, CommandLocator.of(args)) == EtcdctlApi.V3 : api.equals("3");
         return isV3 ? CommandLocator.complete(args) : args;
     }
 
     /** Whether the command line has the words of this command, perhaps abbreviated. */
     public static boolean calls(List<String> args, V3Subcommand command) {
-        return V3Subcommand.of(V3Subcommand.complete(CommandLocator.of(args)))
-                .equals(Optional.of(command));
+        return V3Subcommand.of(V3Subcommand.complete(CommandLocator.of(args))).equals(Optional.of(command));
     }
 
     /**
@@ -187,8 +184,7 @@ public final class EtcdctlMain {
 
     /** Whether a command group was called without a known subcommand. */
     private static boolean isGroup(List<String> called) {
-        return Stream.of(V3Subcommand.values())
-                .anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
+        return Stream.of(V3Subcommand.values()).anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
     }
 
     private static boolean isHelp(String arg) {

@@ -18,8 +18,7 @@ import turtlelab.etcdctl.v3.V3Subcommand;
 
 /** The entry point of the etcdutl-compatible tool, which works on files. */
 public final class EtcdutlMain {
-    private static final String USAGE =
-"""
+    private static final String USAGE = """
 Usage: etcdutl [-w simple|json|table|fields] COMMAND
 
   snapshot status FILE       print a snapshot's hash, revision, entries and size
@@ -28,10 +27,9 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
   version
 """;
 
-    private static final List<FlagSpec> HASH_FLAGS =
-            List.of(
-                    FlagSpec.number("rev", "up to this revision"),
-                    FlagSpec.text("write-out", "the format").or('w'));
+    private static final List<FlagSpec> HASH_FLAGS = List.of(
+            FlagSpec.number("rev", "up to this revision"),
+            FlagSpec.text("write-out", "the format").or('w'));
 
     private EtcdutlMain() {}
 
@@ -39,8 +37,7 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
     public static int run(List<String> args, CtlContext context) {
         var words = V3Subcommand.complete(CommandLocator.of(args));
         var out = context.streams().out();
-        if (String.join(" ", words)
-                .matches("(?s)snapshot (status|restore)( .*)?")) { // without the variables of a
+        if (String.join(" ", words).matches("(?s)snapshot (status|restore)( .*)?")) { // without the variables of a
             // cluster
             return EtcdctlMain.run(
                     args,
@@ -53,26 +50,17 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
                             TlsFiles.NONE));
         }
         try {
-            switch (words.isEmpty() || args.contains("--help") || args.contains("-h")
-                    ? "help"
-                    : words.getFirst()) {
+            switch (words.isEmpty() || args.contains("--help") || args.contains("-h") ? "help" : words.getFirst()) {
                 case "help" -> out.print(USAGE);
                 case "version" -> out.println("etcdutl version: 3.5.30\nAPI version: 3.5");
                 case "hashkv" -> {
-                    context.streams()
-                            .err()
-                            .println("Warning: etcdutl 3.5 does not accept `hashkv`");
+                    context.streams().err().println("Warning: etcdutl 3.5 does not accept `hashkv`");
                     hash(new Pflags(HASH_FLAGS).parse(args), context);
                 }
-                case "defrag" ->
-                        throw new GoFlagException(
-                                "turtled defragments while it runs: use `etcdctl defrag`");
+                case "defrag" -> throw new GoFlagException("turtled defragments while it runs: use `etcdctl defrag`");
                 default ->
-                        throw new GoFlagException(
-                                "unknown command %s%n%s"
-                                        .formatted(
-                                                GoText.quoted(String.join(" ", words)),
-                                                USAGE.strip()));
+                    throw new GoFlagException(
+                            "unknown command %s%n%s".formatted(GoText.quoted(String.join(" ", words)), USAGE.strip()));
             }
             return 0;
         } catch (GoFlagException e) {
@@ -88,29 +76,22 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
         if (flags.args().size() != 2) {
             throw new GoFlagException("hashkv requires exactly one file");
         }
-        var result =
-                context.snapshotRunner()
-                        .run(
-                                List.of(
-                                        "hashkv",
-                                        flags.args().getLast(),
-                                        String.valueOf(flags.number("rev", 0))));
-        var json =
-                LightJson.parse(result.out())
-                        .filter(_ -> result.succeeded())
-                        .orElseThrow(() -> new CtlException(1, result.err().strip()));
-        var cells =
-                Stream.of("hash", "hashRevision", "compactRevision")
-                        .map(it -> json.at(it).text())
-                        .toArray(String[]::new);
+        var result = context.snapshotRunner()
+                .run(List.of("hashkv", flags.args().getLast(), String.valueOf(flags.number("rev", 0))));
+        var json = LightJson.parse(result.out())
+                .filter(_ -> result.succeeded())
+                .orElseThrow(() -> new CtlException(1, result.err().strip()));
+        var cells = Stream.of("hash", "hashRevision", "compactRevision")
+                .map(it -> json.at(it).text())
+                .toArray(String[]::new);
         var out = context.streams().out();
         switch (flags.text("write-out", "simple")) {
             case "simple" -> out.println(String.join(", ", cells));
             case "json" -> out.print(result.out());
             case "fields" ->
-                    out.printf(
-                            "\"Hash\" : %s%n\"Hash revision\" : %s%n\"Compact revision\" : %s%n",
-                            cells[0], cells[1], cells[2]);
+                out.printf(
+                        "\"Hash\" : %s%n\"Hash revision\" : %s%n\"Compact revision\" : %s%n",
+                        cells[0], cells[1], cells[2]);
             case "table" -> {
                 var table = new AsciiTable("HASH", "HASH REVISION", "COMPACT REVISION");
                 table.row(cells);

@@ -15,31 +15,30 @@ final class UnknownCommands {
             "Error: migrate rewrites the files of a stopped etcd, and a turtled has other files:"
                     + " read v2 keys with `ETCDCTL_API=2 etcdctl get` and write them with `put`";
 
-    private static final List<String> V3 =
-            List.of(
-                    "get",
-                    "put",
-                    "del",
-                    "txn",
-                    "compaction",
-                    "alarm",
-                    "defrag",
-                    "endpoint",
-                    "move-leader",
-                    "watch",
-                    "version",
-                    "lease",
-                    "member",
-                    "snapshot",
-                    "make-mirror",
-                    "migrate",
-                    "lock",
-                    "elect",
-                    "auth",
-                    "user",
-                    "role",
-                    "check",
-                    "completion");
+    private static final List<String> V3 = List.of(
+            "get",
+            "put",
+            "del",
+            "txn",
+            "compaction",
+            "alarm",
+            "defrag",
+            "endpoint",
+            "move-leader",
+            "watch",
+            "version",
+            "lease",
+            "member",
+            "snapshot",
+            "make-mirror",
+            "migrate",
+            "lock",
+            "elect",
+            "auth",
+            "user",
+            "role",
+            "check",
+            "completion");
 
     private UnknownCommands() {}
 
@@ -54,14 +53,12 @@ final class UnknownCommands {
             return new CtlException(1, MIGRATE);
         }
         var error = "Error: unknown command \"%s\" for \"etcdctl\"".formatted(command);
-        var near =
-                V3.stream()
-                        .filter(it -> isNear(command, it))
-                        .map(it -> "\t" + it + "\n")
-                        .collect(Collectors.joining());
+        var near = V3.stream()
+                .filter(it -> isNear(command, it))
+                .map(it -> "\t" + it + "\n")
+                .collect(Collectors.joining());
         var hint = near.isEmpty() ? "" : "\n\nDid you mean this?\n" + near;
-        return new CtlException(
-                1, error + hint + "\nRun 'etcdctl --help' for usage.\n" + error + hint);
+        return new CtlException(1, error + hint + "\nRun 'etcdctl --help' for usage.\n" + error + hint);
     }
 
     private static boolean isNear(String typed, String known) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private Path data;
     private Path backup;
@@ -36,8 +37,7 @@ class BackupTest {
         var etcdctlResult = backup();
         assertThat(etcdctlResult.exitCode()).as(etcdctlResult.err()).isZero();
         assertThat(etcdctlResult.out()).isEmpty();
-        assertThat(etcdctlResult.err())
-                .endsWith("turtled --force-new-cluster --data-dir " + backup + "\n");
+        assertThat(etcdctlResult.err()).endsWith("turtled --force-new-cluster --data-dir " + backup + "\n");
         assertThat(backup.resolve("member/state.mv")).hasContent("state.mv");
         assertThat(backup.resolve("member/wal/1-1.wal")).hasContent("wal/1-1.wal");
         assertThat(backup.resolve("member/identity")).doesNotExist();
@@ -47,7 +47,8 @@ class BackupTest {
     @Test
     void theLogMayLiveElsewhere() throws IOException {
         Files.move(data.resolve("member/wal"), folder.resolve("log"));
-        var ran = backup("--wal-dir", folder.resolve("log").toString(), "--with-v3").exitCode();
+        var ran = backup("--wal-dir", folder.resolve("log").toString(), "--with-v3")
+                .exitCode();
         assertThat(ran).isZero();
         assertThat(backup.resolve("member/wal/1-1.wal")).hasContent("wal/1-1.wal");
     }
@@ -74,19 +75,18 @@ class BackupTest {
     @Test
     void whatIsMissingIsNamed() {
         var environment = Map.of("ETCDCTL_API", "2");
-        assertThat(EtcdctlResult.ours(environment, "backup", "--data-dir", data.toString()).err())
+        assertThat(EtcdctlResult.ours(environment, "backup", "--data-dir", data.toString())
+                        .err())
                 .contains("name a directory by --backup-dir");
         var etcdctlResult =
-                EtcdctlResult.ours(
-                        environment, "backup", "--data-dir", "/nowhere", "--backup-dir", "/tmp/x");
+                EtcdctlResult.ours(environment, "backup", "--data-dir", "/nowhere", "--backup-dir", "/tmp/x");
         assertThat(etcdctlResult.exitCode()).isEqualTo(1);
         assertThat(etcdctlResult.err()).contains("there is no data dir at /nowhere/member");
     }
 
     @Test
     void withoutAChosenApiBackupIsV2() {
-        assertThat(EtcdctlResult.ours(Map.of(), "backup").err())
-                .contains("name a directory by --backup-dir");
+        assertThat(EtcdctlResult.ours(Map.of(), "backup").err()).contains("name a directory by --backup-dir");
     }
 
     private EtcdctlResult backup(String... more) {

@@ -55,21 +55,13 @@ class ClusterHealthTest {
 
     @Test
     void allHealthyIsHealthyInTheOrderOfIds() {
-        members(
-                member("ffcf00e267752181", "a", one.url()),
-                member("57641140d8f810", "b", two.url()));
+        members(member("ffcf00e267752181", "a", one.url()), member("57641140d8f810", "b", two.url()));
         healthy(one, two);
-        assertThat(health())
-                .isEqualTo(
-                        new EtcdctlResult(
-                                0,
-                                """
+        assertThat(health()).isEqualTo(new EtcdctlResult(0, """
                                 member 57641140d8f810 is healthy: got healthy result from %s
                                 member ffcf00e267752181 is healthy: got healthy result from %s
                                 cluster is healthy
-                                """
-                                        .formatted(two.url(), one.url()),
-                                ""));
+                                """.formatted(two.url(), one.url()), ""));
     }
 
     @Test
@@ -78,34 +70,25 @@ class ClusterHealthTest {
         healthy(one, two);
         var etcdctlResult = health();
         assertThat(etcdctlResult.exitCode()).isEqualTo(5);
-        assertThat(etcdctlResult.out())
-                .isEqualTo(
-                        """
+        assertThat(etcdctlResult.out()).isEqualTo("""
                         member 1 is healthy: got healthy result from %s
                         member 2 is healthy: got healthy result from %s
                         failed to check the health of member 3 on %s: Get "%s/health": \
                         dial tcp 127.9.2.9:1: connect: connection refused
                         member 3 is unreachable: [%s] are all unreachable
                         cluster is degraded
-                        """
-                                .formatted(one.url(), two.url(), UNUSED, UNUSED, UNUSED));
+                        """.formatted(one.url(), two.url(), UNUSED, UNUSED, UNUSED));
     }
 
     @Test
     void anAddedMemberThatHasNotStartedTakesTheOnlyOneDown() {
         members(member("1", "a", one.url()), member("2", "", ""));
         one.stub("GET /health", 503, "{\"health\":\"false\"}");
-        assertThat(health())
-                .isEqualTo(
-                        new EtcdctlResult(
-                                5,
-                                """
+        assertThat(health()).isEqualTo(new EtcdctlResult(5, """
                                 member 1 is unhealthy: got unhealthy result from %s
                                 member 2 is unreachable: no available published client urls
                                 cluster is unhealthy
-                                """
-                                        .formatted(one.url()),
-                                ""));
+                                """.formatted(one.url()), ""));
     }
 
     @Test
@@ -123,16 +106,10 @@ class ClusterHealthTest {
     void verboseOutputShowsTheFailureTolerance() {
         members(member("1", "a", one.url()), member("2", "b", two.url()), member("3", "c", UNUSED));
         healthy(one, two);
-        assertThat(verbose())
-                .endsWith(
-                        "2 of 3 voters healthy, tolerates 0 more failures\ncluster is degraded\n");
+        assertThat(verbose()).endsWith("2 of 3 voters healthy, tolerates 0 more failures\ncluster is degraded\n");
         members(member("1", "a", one.url()), member("2", "b", two.url()));
-        assertThat(verbose())
-                .endsWith("2 of 2 voters healthy, tolerates 0 more failures\ncluster is healthy\n");
-        members(
-                member("1", "a", one.url()),
-                member("2", "b", one.url()),
-                member("3", "c", two.url()));
+        assertThat(verbose()).endsWith("2 of 2 voters healthy, tolerates 0 more failures\ncluster is healthy\n");
+        members(member("1", "a", one.url()), member("2", "b", one.url()), member("3", "c", two.url()));
         assertThat(verbose()).contains("3 of 3 voters healthy, tolerates 1 more failure\n");
         members(member("1", "a", one.url()), member("2", "", ""));
         assertThat(verbose()).endsWith("1 of 2 voters healthy, no quorum\ncluster is unhealthy\n");
@@ -162,35 +139,29 @@ class ClusterHealthTest {
         healthy(one);
         var text = new StringBuilder();
         var pauses = new ArrayList<Duration>();
-        var out =
-                new OutputStream() {
-                    @Override
-                    public void write(int b) throws IOException {
-                        if (pauses.size() == 2) throw new IOException("nobody reads");
-                        text.append((char) b);
-                    }
-                };
-        var time =
-                new Clock() {
-                    @Override
-                    public long nanos() {
-                        return 0;
-                    }
+        var out = new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                if (pauses.size() == 2) throw new IOException("nobody reads");
+                text.append((char) b);
+            }
+        };
+        var time = new Clock() {
+            @Override
+            public long nanos() {
+                return 0;
+            }
 
-                    @Override
-                    public void pause(Duration length) {
-                        pauses.add(length);
-                    }
-                };
-        var streams =
-                new StdStreams(
-                        InputStream.nullInputStream(), new PrintStream(out, true), System.err);
+            @Override
+            public void pause(Duration length) {
+                pauses.add(length);
+            }
+        };
+        var streams = new StdStreams(InputStream.nullInputStream(), new PrintStream(out, true), System.err);
         var program = new V2Program(new CtlContext(streams, Map.of(), time));
         var words = List.of("--endpoints", one.url(), "cluster-health", "-f");
         program.run(V2Subcommand.CLUSTER_HEALTH, program.flags(V2Subcommand.CLUSTER_HEALTH, words));
-        var once =
-                "member 1 is healthy: got healthy result from %s\ncluster is healthy\n"
-                        .formatted(one.url());
+        var once = "member 1 is healthy: got healthy result from %s\ncluster is healthy\n".formatted(one.url());
         var next = "\nnext check after 10 second...\n\n";
         assertThat(text).hasToString(once + next + once + next);
         assertThat(pauses).isNotEmpty().containsOnly(Duration.ofSeconds(10));
@@ -200,12 +171,10 @@ class ClusterHealthTest {
     void withoutAListNothingIsKnown() {
         var etcdctlResult = EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "cluster-health");
         assertThat(etcdctlResult.exitCode()).isEqualTo(4);
-        assertThat(etcdctlResult.out())
-                .isEqualTo("cluster may be unhealthy: failed to list members\n");
+        assertThat(etcdctlResult.out()).isEqualTo("cluster may be unhealthy: failed to list members\n");
         assertThat(etcdctlResult.err())
-                .startsWith(
-                        "Error:  client: etcd cluster is unavailable or misconfigured;"
-                                + " error #0: dial tcp 127.9.2.9:1: connect: connection refused\n")
+                .startsWith("Error:  client: etcd cluster is unavailable or misconfigured;"
+                        + " error #0: dial tcp 127.9.2.9:1: connect: connection refused\n")
                 .endsWith("hint: no connection: is a node running there?\n");
     }
 }

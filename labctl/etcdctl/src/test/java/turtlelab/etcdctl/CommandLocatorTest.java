@@ -16,8 +16,7 @@ class CommandLocatorTest {
         for (var flag : verb.flags()) {
             for (var value : List.of("1", "backup", "version")) {
                 var given = "--" + flag.name() + (flag.takesAValue() ? " " + value : "") + " ";
-                for (var line :
-                        List.of(given + verb.words(), verb.words().replace(" ", " " + given))) {
+                for (var line : List.of(given + verb.words(), verb.words().replace(" ", " " + given))) {
                     assertThat(V3Subcommand.of(CommandLocator.of(List.of(line.split(" ")))))
                             .as(line)
                             .contains(verb);
@@ -29,15 +28,7 @@ class CommandLocatorTest {
     @Test
     void aCommandRunsWithItsFlagInFront() throws Exception {
         try (var member = FakeV3Member.healthy()) {
-            assertThat(
-                            EtcdctlResult.ours(
-                                    Map.of(),
-                                    "--limit",
-                                    "1",
-                                    "--endpoints",
-                                    member.endpoint(),
-                                    "get",
-                                    "one"))
+            assertThat(EtcdctlResult.ours(Map.of(), "--limit", "1", "--endpoints", member.endpoint(), "get", "one"))
                     .isEqualTo(new EtcdctlResult(0, "one\nuno\n", ""));
         }
     }

@@ -26,8 +26,7 @@ public record EtcdctlResult(int exitCode, String out, String err) {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(90);
 
     /** Runs ours, in this process. */
-    public static EtcdctlResult ours(
-            Map<String, String> environment, String input, List<String> args) {
+    public static EtcdctlResult ours(Map<String, String> environment, String input, List<String> args) {
         return ours(environment, input, args, UTF_8);
     }
 
@@ -36,15 +35,12 @@ public record EtcdctlResult(int exitCode, String out, String err) {
             Map<String, String> environment, String input, List<String> args, Charset charset) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var streams =
-                new StdStreams(
-                        new ByteArrayInputStream(input.getBytes(UTF_8)),
-                        new PrintStream(out, true, UTF_8),
-                        new PrintStream(err, true, UTF_8));
+        var streams = new StdStreams(
+                new ByteArrayInputStream(input.getBytes(UTF_8)),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8));
         var exit = new CompletableFuture<Integer>();
-        var thread =
-                Thread.ofVirtual()
-                        .start(() -> exit.complete(EtcdctlMain.run(args, streams, environment)));
+        var thread = Thread.ofVirtual().start(() -> exit.complete(EtcdctlMain.run(args, streams, environment)));
         endIn(TIMEOUT, thread);
         return new EtcdctlResult(exit.join(), out.toString(charset), err.toString(UTF_8));
     }
@@ -66,8 +62,7 @@ public record EtcdctlResult(int exitCode, String out, String err) {
     }
 
     /** Runs Debian's. */
-    public static EtcdctlResult debians(
-            Map<String, String> environment, String input, List<String> args)
+    public static EtcdctlResult debians(Map<String, String> environment, String input, List<String> args)
             throws InterruptedException {
         return debians(environment, input, args, UTF_8);
     }
@@ -81,11 +76,7 @@ public record EtcdctlResult(int exitCode, String out, String err) {
 
     /** Runs this program. */
     public static EtcdctlResult of(
-            String program,
-            Map<String, String> environment,
-            String input,
-            List<String> args,
-            Charset charset)
+            String program, Map<String, String> environment, String input, List<String> args, Charset charset)
             throws InterruptedException {
         var command = new ArrayList<>(List.of(program));
         command.addAll(args);

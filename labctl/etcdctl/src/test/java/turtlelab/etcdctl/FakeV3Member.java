@@ -27,13 +27,12 @@ import turtlelab.common.base.TestTimeouts;
 final class FakeV3Member implements AutoCloseable {
 
     private static final String HOST = "127.9.2.2";
-    private static final ResponseHeader HEADER =
-            ResponseHeader.newBuilder()
-                    .setClusterId(-1)
-                    .setMemberId(2)
-                    .setRevision(3)
-                    .setRaftTerm(4)
-                    .build();
+    private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
+            .setClusterId(-1)
+            .setMemberId(2)
+            .setRevision(3)
+            .setRaftTerm(4)
+            .build();
 
     private final Server server;
     private final AtomicInteger puts = new AtomicInteger();
@@ -42,12 +41,11 @@ final class FakeV3Member implements AutoCloseable {
     private FakeV3Member(Optional<Status> failure) {
         this.failure = failure;
         try {
-            server =
-                    NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
-                            .addService(new Keys())
-                            .addService(new Maintenance())
-                            .build()
-                            .start();
+            server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+                    .addService(new Keys())
+                    .addService(new Maintenance())
+                    .build()
+                    .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -72,12 +70,10 @@ final class FakeV3Member implements AutoCloseable {
     }
 
     private <T> void respond(StreamObserver<T> to, T response) {
-        failure.ifPresentOrElse(
-                status -> to.onError(status.asRuntimeException()),
-                () -> {
-                    to.onNext(response);
-                    to.onCompleted();
-                });
+        failure.ifPresentOrElse(status -> to.onError(status.asRuntimeException()), () -> {
+            to.onNext(response);
+            to.onCompleted();
+        });
     }
 
     private final class Keys extends KVGrpc.KVImplBase {
@@ -90,17 +86,20 @@ final class FakeV3Member implements AutoCloseable {
 
         @Override
         public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
-            var one =
-                    KeyValue.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("one"))
-                            .setValue(ByteString.copyFromUtf8("uno"))
-                            .setCreateRevision(2)
-                            .setModRevision(3)
-                            .setVersion(2)
-                            .build();
+            var one = KeyValue.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("one"))
+                    .setValue(ByteString.copyFromUtf8("uno"))
+                    .setCreateRevision(2)
+                    .setModRevision(3)
+                    .setVersion(2)
+                    .build();
             respond(
                     observer,
-                    RangeResponse.newBuilder().setHeader(HEADER).addKvs(one).setCount(1).build());
+                    RangeResponse.newBuilder()
+                            .setHeader(HEADER)
+                            .addKvs(one)
+                            .setCount(1)
+                            .build());
         }
     }
 

@@ -34,7 +34,8 @@ class MirrorIT {
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
     private static final Duration LIMIT = TestTimeouts.ofSeconds(20);
 
-    @TempDir static Path folder;
+    @TempDir
+    static Path folder;
 
     private static SingleMember etcd;
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -90,14 +91,14 @@ class MirrorIT {
         command.addAll(List.of(flags));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(V3);
-        builder.redirectErrorStream(true).redirectOutput(folder.resolve("theirs").toFile());
+        builder.redirectErrorStream(true)
+                .redirectOutput(folder.resolve("theirs").toFile());
         ends.add(builder.start()::destroyForcibly);
     }
 
     private void awaitContents(String prefix, String expected) throws InterruptedException {
-        boolean isHeld =
-                Deadline.in(LIMIT, Clock.SYSTEM)
-                        .await(Duration.ofMillis(50), () -> contents(prefix).equals(expected));
+        boolean isHeld = Deadline.in(LIMIT, Clock.SYSTEM)
+                .await(Duration.ofMillis(50), () -> contents(prefix).equals(expected));
         assertThat(isHeld ? expected : contents(prefix))
                 .as(output.toString(UTF_8))
                 .isEqualTo(expected);
@@ -146,14 +147,13 @@ class MirrorIT {
         try (var guarded = SingleMember.startEtcd(other)) {
             var there = "--endpoints=" + guarded.url();
             EtcdctlResult.ours(V3, there, "user", "add", "root:pw");
-            assertThat(EtcdctlResult.ours(V3, there, "auth", "enable").exitCode()).isZero();
+            assertThat(EtcdctlResult.ours(V3, there, "auth", "enable").exitCode())
+                    .isZero();
             run("", "put", "u/1", "one");
             mirrorTo(guarded.url(), "--prefix=u/", "--dest-user=root", "--dest-password=pw");
-            BooleanSupplier isThere =
-                    () ->
-                            EtcdctlResult.ours(V3, there, "--user=root:pw", "get", "u/1")
-                                    .out()
-                                    .contains("one");
+            BooleanSupplier isThere = () -> EtcdctlResult.ours(V3, there, "--user=root:pw", "get", "u/1")
+                    .out()
+                    .contains("one");
             var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
             assertThat(deadline.await(Duration.ofMillis(50), isThere))
                     .as(output.toString(UTF_8))
@@ -166,10 +166,9 @@ class MirrorIT {
     void moreChangesOfOneRevisionThanATransactionMayHaveAreCopiedInParts() throws Exception {
         for (int part = 0; part < 2; part++) {
             int first = part * 100;
-            var puts =
-                    IntStream.range(first, first + 100)
-                            .mapToObj("put m/%03d x"::formatted)
-                            .collect(Collectors.joining("\n"));
+            var puts = IntStream.range(first, first + 100)
+                    .mapToObj("put m/%03d x"::formatted)
+                    .collect(Collectors.joining("\n"));
             run("\n" + puts + "\n\n\n", "txn");
         }
         mirror("--prefix", "m/", "--dest-prefix", "n/");

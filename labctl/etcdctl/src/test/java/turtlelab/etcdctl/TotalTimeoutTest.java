@@ -15,15 +15,8 @@ class TotalTimeoutTest {
         try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.9.2.1"))) {
             var url = "http://127.9.2.1:" + silent.getLocalPort();
             var endpoints = String.join(",", url, url, url, url);
-            var etcdctlResult =
-                    EtcdctlResult.ours(
-                            Map.of(),
-                            "--no-sync",
-                            "--endpoints",
-                            endpoints,
-                            "--total-timeout=500ms",
-                            "get",
-                            "k");
+            var etcdctlResult = EtcdctlResult.ours(
+                    Map.of(), "--no-sync", "--endpoints", endpoints, "--total-timeout=500ms", "get", "k");
             assertThat(etcdctlResult.exitCode()).isEqualTo(4);
             assertThat(etcdctlResult.err()).startsWith("Error:  context deadline exceeded\n");
         }

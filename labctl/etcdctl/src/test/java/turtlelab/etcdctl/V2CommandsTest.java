@@ -31,8 +31,7 @@ class V2CommandsTest {
         return """
         {"members":[{"id":"%s","name":"%s","peerURLs":["http://10.10.10.11:2380"],\
         "clientURLs":["%s"]}]}\
-        """
-                .formatted(id, name, url);
+        """.formatted(id, name, url);
     }
 
     private EtcdctlResult run(Map<String, String> environment, String... args) {
@@ -54,8 +53,7 @@ class V2CommandsTest {
         member.stub("PUT /v2/keys/one", 201, answer);
         member.stub("GET /v2/keys/one?quorum=false&recursive=false&sorted=false", 200, answer);
         assertThat(run(Map.of(), "set", "one", "uno")).isEqualTo(new EtcdctlResult(0, "uno\n", ""));
-        assertThat(run(Map.of("ETCDCTL_API", "2"), "get", "one"))
-                .isEqualTo(new EtcdctlResult(0, "uno\n", ""));
+        assertThat(run(Map.of("ETCDCTL_API", "2"), "get", "one")).isEqualTo(new EtcdctlResult(0, "uno\n", ""));
         assertThat(member.requests()).contains("PUT /v2/keys/one value=uno");
     }
 
@@ -70,9 +68,7 @@ class V2CommandsTest {
     void aKeyOfTheOtherKeyspaceIsHintedAt() {
         member.stub("DELETE /v2/keys/two", 404, MISSING);
         member.stub("POST /v3/kv/range", 200, "{\"kvs\":[{\"key\":\"dHdv\"}],\"count\":\"1\"}");
-        assertThat(run(Map.of(), "rm", "two").err())
-                .isEqualTo(
-                        """
+        assertThat(run(Map.of(), "rm", "two").err()).isEqualTo("""
                         Error:  100: Key not found (/two) [4]
                         hint: v2 has no key "/two", but v3 has one: ETCDCTL_API=3 etcdctl get two
                         hint: for all commands: export ETCDCTL_API=3
@@ -86,54 +82,42 @@ class V2CommandsTest {
                 201,
                 "{\"id\":\"8841b02a3b709613\",\"name\":\"\","
                         + "\"peerURLs\":[\"http://10.10.10.12:2380\"],\"clientURLs\":[]}");
-        member.stub(
-                "GET /v2/members",
-                200,
-                """
+        member.stub("GET /v2/members", 200, """
                 {"members":[{"id":"57641140d8f810cc","name":"node-a",\
                 "peerURLs":["http://10.10.10.11:2380"],"clientURLs":["%s"]},\
                 {"id":"8841b02a3b709613","name":"","peerURLs":["http://10.10.10.12:2380"],\
                 "clientURLs":[]}]}\
-                """
-                        .formatted(member.url()));
+                """.formatted(member.url()));
         assertThat(run(Map.of(), "member", "add", "node-b", "http://10.10.10.12:2380"))
-                .isEqualTo(
-                        new EtcdctlResult(
-                                0,
-                                """
+                .isEqualTo(new EtcdctlResult(0, """
                                 Added member named node-b with ID 8841b02a3b709613 to cluster
 
                                 ETCD_NAME="node-b"
                                 ETCD_INITIAL_CLUSTER="node-a=http://10.10.10.11:2380,\
                                 node-b=http://10.10.10.12:2380"
                                 ETCD_INITIAL_CLUSTER_STATE="existing"
-                                """,
-                                ""));
+                                """, ""));
     }
 
     /** node-a runs; two were added and have not started: etcdctl would print {@code =URL}. */
     private void twoWait() {
-        member.stub(
-                "GET /v2/members",
-                200,
-                """
+        member.stub("GET /v2/members", 200, """
                 {"members":[{"id":"57641140d8f810cc","name":"node-a",\
                 "peerURLs":["http://10.10.10.11:2380"],"clientURLs":["%s"]},\
                 {"id":"8841b02a3b709613","name":"","peerURLs":["http://10.10.10.12:2380"],\
                 "clientURLs":[]},\
                 {"id":"9af45209733fa31f","name":"","peerURLs":["http://10.10.10.13:2380"],\
                 "clientURLs":[]}]}\
-                """
-                        .formatted(member.url()));
+                """.formatted(member.url()));
     }
 
     @Test
     void anotherUnstartedMemberDoesNotBreakTheBlock() {
         twoWait();
         member.stub("POST /v2/members", 201, "{\"id\":\"9af45209733fa31f\",\"name\":\"\"}");
-        assertThat(run(Map.of(), "member", "add", "node-c", "http://10.10.10.13:2380").out())
-                .contains(
-                        """
+        assertThat(run(Map.of(), "member", "add", "node-c", "http://10.10.10.13:2380")
+                        .out())
+                .contains("""
                         ETCD_INITIAL_CLUSTER="node-a=http://10.10.10.11:2380,\
                         8841b02a3b709613=http://10.10.10.12:2380,node-c=http://10.10.10.13:2380"
                         """);
@@ -144,17 +128,12 @@ class V2CommandsTest {
         twoWait();
         member.stub("GET /v2/members/leader", 200, "{\"id\":\"57641140d8f810cc\"}");
         assertThat(run(Map.of("ETCDCTL_API", "2"), "member", "list"))
-                .isEqualTo(
-                        new EtcdctlResult(
-                                0,
-                                """
+                .isEqualTo(new EtcdctlResult(0, """
                                 57641140d8f810cc: name=node-a peerURLs=http://10.10.10.11:2380 \
                                 clientURLs=%s isLeader=true
                                 8841b02a3b709613[unstarted]: peerURLs=http://10.10.10.12:2380
                                 9af45209733fa31f[unstarted]: peerURLs=http://10.10.10.13:2380
-                                """
-                                        .formatted(member.url()),
-                                ""));
+                                """.formatted(member.url()), ""));
     }
 
     @Test
@@ -164,12 +143,9 @@ class V2CommandsTest {
         member.stub("PUT /v2/members/8841b02a3b709613", 204, "");
         var v2 = Map.of("ETCDCTL_API", "2");
         assertThat(run(v2, "member", "remove", "8841b02a3b709613"))
-                .isEqualTo(
-                        new EtcdctlResult(0, "Removed member 8841b02a3b709613 from cluster\n", ""));
+                .isEqualTo(new EtcdctlResult(0, "Removed member 8841b02a3b709613 from cluster\n", ""));
         assertThat(run(v2, "member", "update", "8841b02a3b709613", "http://10.10.10.22:2380"))
-                .isEqualTo(
-                        new EtcdctlResult(
-                                0, "Updated member with ID 8841b02a3b709613 in cluster\n", ""));
+                .isEqualTo(new EtcdctlResult(0, "Updated member with ID 8841b02a3b709613 in cluster\n", ""));
     }
 
     @Test
@@ -187,9 +163,7 @@ class V2CommandsTest {
         try (var other = new FakeV2Member()) {
             member.stub("PUT /v2/keys/one", 500, "{\"errorCode\":300}");
             var endpoints = member.url() + "," + other.url();
-            var etcdctlResult =
-                    EtcdctlResult.ours(
-                            Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
+            var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
             assertThat(etcdctlResult.exitCode()).isEqualTo(4);
             assertThat(etcdctlResult.err()).contains(member.url() + " has no leader");
             assertThat(other.requests()).isEmpty();
@@ -200,9 +174,7 @@ class V2CommandsTest {
     void aWriteThatWasNotSentGoesToTheNextEndpoint() {
         member.stub("PUT /v2/keys/one", 200, "{\"action\":\"set\",\"node\":{\"value\":\"1\"}}");
         var endpoints = "http://127.9.2.9:1," + member.url();
-        var etcdctlResult =
-                EtcdctlResult.ours(
-                        Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
+        var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
         assertThat(etcdctlResult).isEqualTo(new EtcdctlResult(0, "1\n", ""));
     }
 }

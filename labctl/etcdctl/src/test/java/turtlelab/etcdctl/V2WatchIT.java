@@ -43,8 +43,7 @@ class V2WatchIT {
         return """
         {"action":"%s","node":{"key":"/k","value":"%s","modifiedIndex":%d,"createdIndex":5},\
         "prevNode":{"key":"/k","value":"before","modifiedIndex":5,"createdIndex":5}}
-        """
-                .formatted(action, value, index);
+        """.formatted(action, value, index);
     }
 
     private EtcdctlResult run(String... args) {
@@ -86,9 +85,8 @@ class V2WatchIT {
     void aWatchGoesToTheNextMember() {
         member.stub(watch(0), 200, event("set", "new", 9));
         var endpoints = "http://127.9.2.9:1," + member.url();
-        assertThat(
-                        EtcdctlResult.ours(V2, "--no-sync", "--endpoints", endpoints, "watch", "k")
-                                .out())
+        assertThat(EtcdctlResult.ours(V2, "--no-sync", "--endpoints", endpoints, "watch", "k")
+                        .out())
                 .isEqualTo("new\n");
     }
 
@@ -96,9 +94,7 @@ class V2WatchIT {
     void execWatchRunsTheCommandBehindTheKeyWithTheChangeInItsEnvironment() {
         member.stub(watch(0), 200, event("set", "new", 9));
         member.stub(watch(10), 400, "{\"errorCode\":401,\"message\":\"gone\",\"index\":30}");
-        var script =
-                "echo $0 $ETCD_WATCH_ACTION $ETCD_WATCH_KEY $ETCD_WATCH_VALUE"
-                        + " $ETCD_WATCH_MODIFIED_INDEX";
+        var script = "echo $0 $ETCD_WATCH_ACTION $ETCD_WATCH_KEY $ETCD_WATCH_VALUE" + " $ETCD_WATCH_MODIFIED_INDEX";
         for (var separator : List.of(List.<String>of(), List.of("--"))) {
             var args = new ArrayList<>(List.of("exec-watch", "k"));
             args.addAll(separator);
@@ -123,8 +119,11 @@ class V2WatchIT {
         var endless = process("watch", "--forever", "k");
         try (var out = new BufferedReader(new InputStreamReader(endless.getInputStream(), UTF_8))) {
             assertThat(out.readLine()).isEqualTo("new");
-            new ProcessBuilder("/bin/sh", "-c", "kill -INT " + endless.pid()).start().waitFor();
-            assertThat(endless.waitFor(TestTimeouts.seconds(20), TimeUnit.SECONDS)).isTrue();
+            new ProcessBuilder("/bin/sh", "-c", "kill -INT " + endless.pid())
+                    .start()
+                    .waitFor();
+            assertThat(endless.waitFor(TestTimeouts.seconds(20), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(endless.exitValue()).isZero();
         } finally {
             endless.destroyForcibly();
@@ -138,18 +137,16 @@ class V2WatchIT {
 
     private Process process(String... args) throws IOException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                "env", // a background process ignores SIGINT
-                                "--default-signal=INT",
-                                java,
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                AsAProcess.class.getName(),
-                                "--endpoints",
-                                member.url()));
+        var command = new ArrayList<>(List.of(
+                "env", // a background process ignores SIGINT
+                "--default-signal=INT",
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                AsAProcess.class.getName(),
+                "--endpoints",
+                member.url()));
         command.addAll(List.of(args));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(V2);

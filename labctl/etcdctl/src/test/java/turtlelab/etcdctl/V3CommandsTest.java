@@ -25,11 +25,8 @@ class V3CommandsTest {
     void jsonHasPlainUnsignedNumbersAndBase64() throws Exception {
         try (var member = FakeV3Member.healthy()) {
             var etcdctlResult =
-                    EtcdctlResult.ours(
-                            Map.of(), "--endpoints=" + member.endpoint(), "get", "one", "-wjson");
-            assertThat(etcdctlResult.out())
-                    .isEqualTo(
-                            """
+                    EtcdctlResult.ours(Map.of(), "--endpoints=" + member.endpoint(), "get", "one", "-wjson");
+            assertThat(etcdctlResult.out()).isEqualTo("""
                             {"header":{"cluster_id":18446744073709551615,"member_id":2,\
                             "revision":3,"raft_term":4},"kvs":[{"key":"b25l",\
                             "create_revision":2,"mod_revision":3,"version":2,\
@@ -43,9 +40,8 @@ class V3CommandsTest {
         try (var failing = FakeV3Member.failing(Status.UNAVAILABLE);
                 var member = FakeV3Member.healthy()) {
             var endpoints = failing.endpoint() + "," + member.endpoint();
-            assertThat(
-                            EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "get", "one")
-                                    .exitCode())
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "get", "one")
+                            .exitCode())
                     .isZero();
         }
     }
@@ -55,8 +51,7 @@ class V3CommandsTest {
         try (var failing = FakeV3Member.failing(Status.UNAVAILABLE);
                 var member = FakeV3Member.healthy()) {
             var endpoints = failing.endpoint() + "," + member.endpoint();
-            var etcdctlResult =
-                    EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due");
+            var etcdctlResult = EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due");
             assertThat(etcdctlResult.exitCode()).isEqualTo(1);
             assertThat(failing.puts()).isEqualTo(1);
             assertThat(member.puts()).isZero();
@@ -88,10 +83,8 @@ class V3CommandsTest {
             var silent = "127.9.2.8:" + slow.getLocalPort();
             var endpoints = silent + "," + UNUSED;
             var limit = "--command-timeout=3s";
-            assertThat(
-                            EtcdctlResult.ours(
-                                            Map.of(), "--endpoints", endpoints, limit, "get", "a")
-                                    .err())
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, limit, "get", "a")
+                            .err())
                     .contains(silent + ": no answer: is the node paused or cut off?");
         }
     }
@@ -99,14 +92,8 @@ class V3CommandsTest {
     @Test
     void aMissingLeaderIsNamed() throws Exception {
         try (var failing = FakeV3Member.failing(Status.DEADLINE_EXCEEDED)) {
-            assertThat(
-                            EtcdctlResult.ours(
-                                    Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1"))
-                    .isEqualTo(
-                            new EtcdctlResult(
-                                    1,
-                                    "",
-                                    """
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1"))
+                    .isEqualTo(new EtcdctlResult(1, "", """
                                     Error: context deadline exceeded
                                     this member has no leader: a majority must run, and reach it
                                     """));
@@ -115,9 +102,9 @@ class V3CommandsTest {
 
     @Test
     void aRefusedConnectionIsNamed() {
-        assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "get", "a").err())
-                .isEqualTo(
-                        """
+        assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "get", "a")
+                        .err())
+                .isEqualTo("""
                         Error: context deadline exceeded
                         127.9.2.9:1: no connection: is a node running there?
                         """);
@@ -125,15 +112,12 @@ class V3CommandsTest {
 
     @Test
     void aFlagAndItsVariableConflict() {
-        var etcdctlResult =
-                EtcdctlResult.ours(
-                        Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
+        var etcdctlResult = EtcdctlResult.ours(Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
         assertThat(etcdctlResult.exitCode()).isEqualTo(1);
         assertThat(etcdctlResult.err())
-                .isEqualTo(
-                        "pkg/flags: conflicting environment variable \"ETCDCTL_ENDPOINTS\" is"
-                                + " shadowed by corresponding command-line flag (either unset"
-                                + " environment variable or disable flag)\n");
+                .isEqualTo("pkg/flags: conflicting environment variable \"ETCDCTL_ENDPOINTS\" is"
+                        + " shadowed by corresponding command-line flag (either unset"
+                        + " environment variable or disable flag)\n");
     }
 
     @Test
@@ -141,25 +125,15 @@ class V3CommandsTest {
         try (var member = FakeV3Member.healthy()) {
             var environment = Map.of("ETCDCTL_ENDPOINTS", member.endpoint(), "ETCDCTL_BOGUS", "1");
             assertThat(EtcdctlResult.ours(environment, "get", "one", "--print-value-only"))
-                    .isEqualTo(
-                            new EtcdctlResult(
-                                    0,
-                                    "uno\n",
-                                    "pkg/flags: unrecognized environment variable"
-                                            + " ETCDCTL_BOGUS=1\n"));
+                    .isEqualTo(new EtcdctlResult(
+                            0, "uno\n", "pkg/flags: unrecognized environment variable" + " ETCDCTL_BOGUS=1\n"));
         }
     }
 
     @Test
     void aBareUrlGetsTheHintToUsePeerUrls() {
-        assertThat(
-                        EtcdctlResult.ours(
-                                        Map.of("ETCDCTL_API", "3"),
-                                        "member",
-                                        "add",
-                                        "n",
-                                        "http://h:2380")
-                                .err())
+        assertThat(EtcdctlResult.ours(Map.of("ETCDCTL_API", "3"), "member", "add", "n", "http://h:2380")
+                        .err())
                 .isEqualTo("Error: too many arguments, did you mean --peer-urls=http://h:2380\n");
     }
 

@@ -25,15 +25,13 @@ final class FailureEvidence {
     /** Writes the files, and returns their folder. */
     synchronized Path save(TemporaryLabProcess lab, ExtensionContext test) throws IOException {
         // The hash tells the cases of a parameterized test apart.
-        var name =
-                "%s.%s-%08x"
-                        .formatted(
-                                test.getRequiredTestClass().getSimpleName(),
-                                test.getRequiredTestMethod().getName(),
-                                test.getUniqueId().hashCode());
+        var name = "%s.%s-%08x"
+                .formatted(
+                        test.getRequiredTestClass().getSimpleName(),
+                        test.getRequiredTestMethod().getName(),
+                        test.getUniqueId().hashCode());
         var folder =
-                Files.createDirectories(
-                        Path.of(System.getProperty("turtlelab.reports", "target/turtlelab"), name));
+                Files.createDirectories(Path.of(System.getProperty("turtlelab.reports", "target/turtlelab"), name));
         Files.write(folder.resolve("fault-timeline.txt"), timeline);
         for (var node : lab.values("LAB_NODES")) {
             Files.writeString(

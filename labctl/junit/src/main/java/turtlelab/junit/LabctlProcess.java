@@ -37,8 +37,7 @@ final class LabctlProcess {
         }
 
         IllegalStateException failure() {
-            return new IllegalStateException(
-                    "`%s` exited with %d:%n%s".formatted(command, exitCode, output));
+            return new IllegalStateException("`%s` exited with %d:%n%s".formatted(command, exitCode, output));
         }
     }
 
@@ -46,9 +45,7 @@ final class LabctlProcess {
         var command = new ArrayList<>(List.of(System.getProperty("turtlelab.labctl", "labctl")));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment()
-                .keySet()
-                .removeIf(it -> it.equals("LAB_SEAT") || it.startsWith("ETCDCTL_"));
+        builder.environment().keySet().removeIf(it -> it.equals("LAB_SEAT") || it.startsWith("ETCDCTL_"));
         try {
             var output = Files.createTempFile("turtlelab-junit-", ".log");
             try {
@@ -60,17 +57,13 @@ final class LabctlProcess {
             }
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "cannot run %s: install Turtle Lab, or set -Dturtlelab.labctl=FILE"
-                            .formatted(command.get(0)),
-                    e);
+                    "cannot run %s: install Turtle Lab, or set -Dturtlelab.labctl=FILE".formatted(command.get(0)), e);
         }
     }
 
     /** Waits until the output so far matches, and returns it. */
     String awaitOutput(Pattern pattern) {
-        for (long waited = 0;
-                waited < TIMEOUT_MILLIS && !hasExited(POLL_MILLIS);
-                waited += POLL_MILLIS) {
+        for (long waited = 0; waited < TIMEOUT_MILLIS && !hasExited(POLL_MILLIS); waited += POLL_MILLIS) {
             var text = read();
             if (pattern.matcher(text).find()) {
                 return text;

@@ -34,11 +34,9 @@ import org.opentest4j.TestAbortedException;
  * turtlelab.labctl} names. Methods return once their effect is in place. If labctl fails, they
  * throw {@link IllegalStateException} with its message.
  */
-public final class TurtleCluster
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
-    private static final Pattern NAME_OR_ROLE =
-            Pattern.compile("\"(name|role)\"\\s*:\\s*\"([^\"]*)\"");
+    private static final Pattern NAME_OR_ROLE = Pattern.compile("\"(name|role)\"\\s*:\\s*\"([^\"]*)\"");
     private static final Pattern ENDPOINTS = Pattern.compile("\"ETCDCTL_ENDPOINTS\":\"([^\"]*)\"");
 
     private final List<String> arguments;
@@ -186,8 +184,7 @@ public final class TurtleCluster
             return;
         }
         try {
-            System.err.println(
-                    "Node logs and the fault timeline are in " + evidence.save(running, context));
+            System.err.println("Node logs and the fault timeline are in " + evidence.save(running, context));
         } catch (IOException e) {
             failure.addSuppressed(e);
         }

@@ -20,9 +20,7 @@ record GrpcStubServer(Server server) implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 
     static GrpcStubServer start() throws IOException {
-        var builder =
-                NettyServerBuilder.forAddress(
-                        new InetSocketAddress(InetAddress.ofLiteral(HOST), 0));
+        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0));
         return new GrpcStubServer(
                 builder.fallbackHandlerRegistry(new CatchAllRegistry()).build().start());
     }
@@ -40,13 +38,11 @@ record GrpcStubServer(Server server) implements AutoCloseable {
         @Override
         public ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
             var empty = ProtoUtils.marshaller(Empty.getDefaultInstance());
-            var method =
-                    MethodDescriptor.newBuilder(empty, empty)
-                            .setType(MethodDescriptor.MethodType.UNARY)
-                            .setFullMethodName(name);
+            var method = MethodDescriptor.newBuilder(empty, empty)
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName(name);
             return ServerMethodDefinition.create(
-                    method.build(),
-                    ServerCalls.asyncUnaryCall((_, responses) -> respond(responses)));
+                    method.build(), ServerCalls.asyncUnaryCall((_, responses) -> respond(responses)));
         }
 
         private static void respond(StreamObserver<Empty> responses) {

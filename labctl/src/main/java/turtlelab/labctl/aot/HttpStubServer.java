@@ -25,8 +25,7 @@ record HttpStubServer(ServerSocket socket, String scheme, Tls tls) implements Au
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MAX_CLIENTS = 100;
     private static final String LENGTH = "content-length:";
-    private static final String BODY =
-            """
+    private static final String BODY = """
             {"health":"true","members":[{"id":"1"}],"action":"set","node":{"key":"/k","value":"v"}}
             """;
     private static final String RESPONSE =
@@ -44,9 +43,7 @@ record HttpStubServer(ServerSocket socket, String scheme, Tls tls) implements Au
         var caFile = folder.resolve("stand-in-ca.crt");
         var certificate = folder.resolve("stand-in.crt");
         var key = folder.resolve("stand-in.key");
-        var ca =
-                CertificateIssuer.createCa(
-                        new CertificateIssuer.Request("rehearsal", "ca", List.of(), end));
+        var ca = CertificateIssuer.createCa(new CertificateIssuer.Request("rehearsal", "ca", List.of(), end));
         ca.write(caFile, folder.resolve("stand-in-ca.key"));
         new CertificateIssuer(ca)
                 .issue(

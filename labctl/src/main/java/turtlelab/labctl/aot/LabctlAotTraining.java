@@ -32,8 +32,7 @@ import turtlelab.labctl.teach.lesson.LessonTraining;
  */
 public final class LabctlAotTraining {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String STUB_LAB =
-            """
+    private static final String STUB_LAB = """
             ports: {client: %d}
             nodes: [{name: turtle1, local: 127.0.0.1, vm: 127.0.0.1}]
             """;
@@ -42,14 +41,7 @@ public final class LabctlAotTraining {
 
     private LabctlAotTraining(Path folder) {
         // None of the user's variables: they may name a seat, a real cluster or a login.
-        var environment =
-                Map.of(
-                        "HOME",
-                        folder.toString(),
-                        "PATH",
-                        "/usr/bin:/bin",
-                        "LAB_ROSTER",
-                        folder.toString());
+        var environment = Map.of("HOME", folder.toString(), "PATH", "/usr/bin:/bin", "LAB_ROSTER", folder.toString());
         labctl = new Labctl(Labctl.session(environment, folder));
     }
 
@@ -120,10 +112,8 @@ public final class LabctlAotTraining {
 
     /** Sends the requests that `up` and `status` send to a node. */
     private static void probe(String url, Tls tls) throws IOException {
-        var node =
-                new NodeClient(
-                        ClientConfig.of(List.of(url), TIMEOUT)
-                                .with(ClientCredentials.of(tls, Optional.empty())));
+        var node = new NodeClient(
+                ClientConfig.of(List.of(url), TIMEOUT).with(ClientCredentials.of(tls, Optional.empty())));
         for (var response : List.of(node.health(), node.status(), node.members())) {
             if (response instanceof NodeResult.Failure<?>(var why)) {
                 throw new IOException(why);

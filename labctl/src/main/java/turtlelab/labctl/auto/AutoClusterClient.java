@@ -38,16 +38,12 @@ public final class AutoClusterClient {
      * @param decision the leader's current decision; empty if no host has ever led
      */
     public record Snapshot(
-            AutoClusterState state,
-            MembershipStatus status,
-            List<HostRow> hosts,
-            Optional<DecisionLogEntry> decision) {
+            AutoClusterState state, MembershipStatus status, List<HostRow> hosts, Optional<DecisionLogEntry> decision) {
         /** A warning that this is not an automatic cluster; empty if hosts have volunteered. */
         public Optional<String> warning() {
             return hosts.isEmpty()
-                    ? Optional.of(
-                            "no host has ever volunteered here, so membership is not automatic:"
-                                    + " start hosts with `turtled --hostname NAME`")
+                    ? Optional.of("no host has ever volunteered here, so membership is not automatic:"
+                            + " start hosts with `turtled --hostname NAME`")
                     : Optional.empty();
         }
     }
@@ -57,33 +53,22 @@ public final class AutoClusterClient {
     }
 
     public Snapshot snapshot() throws InterruptedException {
-        return execute(
-                () -> {
-                    var stored = stored();
-                    var status =
-                            MembershipStatus.of(
-                                    cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
-                    var decision =
-                            stored.stream()
-                                    .filter(it -> it.key().equals(AutoClusterKeys.NOW))
-                                    .findFirst()
-                                    .flatMap(it -> DecisionLogEntry.read(it.value()));
-                    return new Snapshot(
-                            AutoClusterState.of(stored),
-                            status,
-                            HostRow.of(stored, status),
-                            decision);
-                });
+        return execute(() -> {
+            var stored = stored();
+            var status = MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
+            var decision = stored.stream()
+                    .filter(it -> it.key().equals(AutoClusterKeys.NOW))
+                    .findFirst()
+                    .flatMap(it -> DecisionLogEntry.read(it.value()));
+            return new Snapshot(AutoClusterState.of(stored), status, HostRow.of(stored, status), decision);
+        });
     }
 
     /** The newest decisions, oldest first. */
     public List<DecisionLogEntry> history(int max) throws InterruptedException {
-        var all =
-                execute(
-                        () ->
-                                keys.under(AutoClusterKeys.LOG).stream()
-                                        .flatMap(it -> DecisionLogEntry.read(it.value()).stream())
-                                        .toList());
+        var all = execute(() -> keys.under(AutoClusterKeys.LOG).stream()
+                .flatMap(it -> DecisionLogEntry.read(it.value()).stream())
+                .toList());
         return all.subList(Math.max(0, all.size() - max), all.size());
     }
 
@@ -107,34 +92,30 @@ public final class AutoClusterClient {
 
     /** Makes the host eligible again, and clears its penalties. */
     public void volunteer(String host) throws InterruptedException {
-        for (var mark :
-                List.of(AutoClusterKeys.REVOKED, AutoClusterKeys.PENALTY, AutoClusterKeys.FLAPS)) {
+        for (var mark : List.of(AutoClusterKeys.REVOKED, AutoClusterKeys.PENALTY, AutoClusterKeys.FLAPS)) {
             delete(mark + host);
         }
     }
 
     private void put(String key, String value) throws InterruptedException {
-        execute(
-                () -> {
-                    keys.put(key, value, 0);
-                    return key;
-                });
+        execute(() -> {
+            keys.put(key, value, 0);
+            return key;
+        });
     }
 
     private void delete(String key) throws InterruptedException {
-        execute(
-                () -> {
-                    keys.delete(key);
-                    return key;
-                });
+        execute(() -> {
+            keys.delete(key);
+            return key;
+        });
     }
 
     private List<StoredKey> stored() throws IOException, GatewayException {
         var stored = new ArrayList<StoredKey>();
         for (var prefix : List.of(AutoClusterKeys.MGMT, AutoClusterKeys.OWN)) {
             for (var item : keys.under(prefix)) {
-                stored.add(
-                        new StoredKey(item.key(), item.value(), item.created(), item.modified()));
+                stored.add(new StoredKey(item.key(), item.value(), item.created(), item.modified()));
             }
         }
         return stored;
@@ -148,8 +129,7 @@ public final class AutoClusterClient {
                     LabException.Kind.UNAVAILABLE,
                     (e instanceof GatewayException error && error.isDenied()
                                     ? "%s; set ETCDCTL_USER=root:PASSWORD"
-                                    : "the cluster does not respond: %s; name a running member with"
-                                            + " --endpoints")
+                                    : "the cluster does not respond: %s; name a running member with" + " --endpoints")
                             .formatted(e.getMessage()),
                     e);
         }

@@ -52,8 +52,7 @@ public final class AutoClusterDemo implements AutoCloseable {
      *
      * @param folder the parent of each host's data directory and log
      */
-    public AutoClusterDemo(
-            String address, Path program, Path folder, Clock time, Consumer<String> output) {
+    public AutoClusterDemo(String address, Path program, Path folder, Clock time, Consumer<String> output) {
         this.address = address;
         this.program = program;
         this.folder = folder;
@@ -77,21 +76,16 @@ public final class AutoClusterDemo implements AutoCloseable {
      */
     public static void preflight(String address, int hosts, Path folder) {
         var resources = new ResourceCheck(Engine.TURTLED, HEAP, folder);
-        LabPreflight.requireNoProblems(
-                Stream.concat(
-                                IntStream.rangeClosed(1, hosts)
-                                        .boxed()
-                                        .flatMap(it -> checkPorts(address, it)),
-                                Stream.of(resources.memory(hosts, hosts), resources.disk(hosts)))
-                        .toList());
+        LabPreflight.requireNoProblems(Stream.concat(
+                        IntStream.rangeClosed(1, hosts).boxed().flatMap(it -> checkPorts(address, it)),
+                        Stream.of(resources.memory(hosts, hosts), resources.disk(hosts)))
+                .toList());
     }
 
     private static Stream<Diagnostic> checkPorts(String address, int number) {
         return Stream.of(port(number), port(number) + 1)
-                .map(
-                        port ->
-                                new PortCheck("h" + number, address, port)
-                                        .check("try again later, or use a seat (--seat N)"));
+                .map(port ->
+                        new PortCheck("h" + number, address, port).check("try again later, or use a seat (--seat N)"));
     }
 
     /** Builds turtled once if it runs from source; otherwise each host would build it. */
@@ -169,7 +163,8 @@ public final class AutoClusterDemo implements AutoCloseable {
             checkProcesses();
             try {
                 var rows = cluster().snapshot().hosts();
-                var members = rows.stream().filter(it -> it.state().equals("member")).count();
+                var members =
+                        rows.stream().filter(it -> it.state().equals("member")).count();
                 if (members == size && rows.size() == hosts) {
                     rows.forEach(it -> output.accept("  %s: %s".formatted(it.name(), it.state())));
                     return;
@@ -180,16 +175,14 @@ public final class AutoClusterDemo implements AutoCloseable {
             }
             time.pause(POLL_INTERVAL);
         }
-        throw LabException.unhealthy(
-                "%s after %d s; logs are in %s".formatted(last, TIMEOUT.toSeconds(), folder));
+        throw LabException.unhealthy("%s after %d s; logs are in %s".formatted(last, TIMEOUT.toSeconds(), folder));
     }
 
     private void checkProcesses() {
         for (int number = 1; number <= processes.size(); number++) {
             if (!processes.get(number - 1).isAlive()) {
                 throw LabException.unavailable(
-                        "h%d has exited: %s; logs are in %s"
-                                .formatted(number, lastLine(log(number)), folder));
+                        "h%d has exited: %s; logs are in %s".formatted(number, lastLine(log(number)), folder));
             }
         }
     }

@@ -18,8 +18,7 @@ import turtlelab.common.membership.auto.Volunteer;
  * @param member its member ID as etcd prints it; empty if it is not a member
  * @param flaps the number of its recent failures
  */
-public record HostRow(
-        String name, String state, String member, List<String> peerUrls, String zone, int flaps) {
+public record HostRow(String name, String state, String member, List<String> peerUrls, String zone, int flaps) {
 
     /** All known hosts, sorted by name. */
     static List<HostRow> of(List<StoredKey> keys, MembershipStatus status) {
@@ -40,18 +39,14 @@ public record HostRow(
     }
 
     private static HostRow row(String name, AutoClusterState cluster, MembershipStatus status) {
-        var offer = cluster.volunteers().stream().filter(it -> it.name().equals(name)).findFirst();
-        var urls =
-                offer.map(Volunteer::peerUrls)
-                        .orElse(cluster.nominated().getOrDefault(name, List.of()));
-        var memberStatus =
-                status.members().stream()
-                        .filter(it -> !Collections.disjoint(it.member().peerUrls(), urls))
-                        .findFirst();
-        var state =
-                memberStatus
-                        .map(it -> state(it, offer))
-                        .orElseGet(() -> state(name, cluster, offer));
+        var offer = cluster.volunteers().stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst();
+        var urls = offer.map(Volunteer::peerUrls).orElse(cluster.nominated().getOrDefault(name, List.of()));
+        var memberStatus = status.members().stream()
+                .filter(it -> !Collections.disjoint(it.member().peerUrls(), urls))
+                .findFirst();
+        var state = memberStatus.map(it -> state(it, offer)).orElseGet(() -> state(name, cluster, offer));
         return new HostRow(
                 name,
                 state,

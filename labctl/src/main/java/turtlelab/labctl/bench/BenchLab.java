@@ -70,14 +70,16 @@ final class BenchLab implements AutoCloseable {
         return new ClusterProbe(lab)
                 .settle()
                 .leader()
-                .orElseThrow(() -> LabException.unhealthy("no leader among " + lab.lab().names()));
+                .orElseThrow(() ->
+                        LabException.unhealthy("no leader among " + lab.lab().names()));
     }
 
     /** All client URLs, the leader's first, so that clients are spread alike for every engine. */
     BenchTargets targets() throws InterruptedException {
         var leader = leader();
         var others = lab.lab().nodes().stream().filter(node -> !node.equals(leader));
-        var urls = Stream.concat(Stream.of(leader), others).map(node -> lab.urls(node).client());
+        var urls = Stream.concat(Stream.of(leader), others)
+                .map(node -> lab.urls(node).client());
         return new BenchTargets(urls.toList(), lab.tls(CertSubject.ROOT));
     }
 

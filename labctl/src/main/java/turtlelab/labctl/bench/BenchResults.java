@@ -58,12 +58,8 @@ public final class BenchResults {
 
     /** A row per measurement and engine; the ratio is to the last engine. */
     public List<String> table(int width) {
-        var table =
-                new TerminalTable(
-                        "LOAD", "ENGINE", "MEDIAN", "UNIT", "P50 ms", "P99 ms", "ERRORS", "RATIO");
-        rows.forEach(
-                (name, row) ->
-                        row.runs().forEach((engine, _) -> table.row(cells(name, row, engine))));
+        var table = new TerminalTable("LOAD", "ENGINE", "MEDIAN", "UNIT", "P50 ms", "P99 ms", "ERRORS", "RATIO");
+        rows.forEach((name, row) -> row.runs().forEach((engine, _) -> table.row(cells(name, row, engine))));
         return table.lines(width);
     }
 
@@ -78,9 +74,7 @@ public final class BenchResults {
             timed ? millis(median(runs, LoadResult::p50Nanos)) : "",
             timed ? millis(median(runs, LoadResult::p99Nanos)) : "",
             timed ? String.valueOf(runs.stream().mapToLong(LoadResult::errors).sum()) : "",
-            hasRatio(row) && row.runs().size() > 1
-                    ? String.format(Locale.ROOT, "%.2f", ratio(row, engine))
-                    : "",
+            hasRatio(row) && row.runs().size() > 1 ? String.format(Locale.ROOT, "%.2f", ratio(row, engine)) : "",
         };
     }
 
@@ -103,9 +97,7 @@ public final class BenchResults {
     /** The results as a JSON array, with the value of each round. */
     public String json() {
         var array = JsonNodeFactory.instance.arrayNode();
-        rows.forEach(
-                (name, row) ->
-                        row.runs().keySet().forEach(it -> fill(array.addObject(), name, row, it)));
+        rows.forEach((name, row) -> row.runs().keySet().forEach(it -> fill(array.addObject(), name, row, it)));
         return Json.pretty(array);
     }
 

@@ -23,8 +23,7 @@ public final class ColdBench {
         this.progress = progress;
         this.schedules = ColdSchedule.select(plan::includes);
         if (schedules.isEmpty()) {
-            throw LabException.invalid(
-                    "--only with --cold: use put, range, txn, or seconds such as 0-10");
+            throw LabException.invalid("--only with --cold: use put, range, txn, or seconds such as 0-10");
         }
     }
 
@@ -43,10 +42,7 @@ public final class ColdBench {
 
     /** Otherwise labctl's own warm-up would count against the first engine. */
     private void warmClients() throws InterruptedException {
-        var workloads =
-                schedules.stream()
-                        .flatMap(it -> it.phases().stream())
-                        .map(ColdSchedule.Phase::workload);
+        var workloads = schedules.stream().flatMap(it -> it.phases().stream()).map(ColdSchedule.Phase::workload);
         try (var lab = BenchLab.create(plan.engines().getLast(), plan)) {
             for (var workload : workloads.distinct().toList()) {
                 progress.note("warming up the clients: " + workload.name());
@@ -58,9 +54,7 @@ public final class ColdBench {
     private void round(int round) throws InterruptedException {
         for (var schedule : schedules) {
             for (var engine : plan.engines()) {
-                progress.note(
-                        "round %d of %d: three fresh nodes of %s"
-                                .formatted(round, plan.rounds(), engine));
+                progress.note("round %d of %d: three fresh nodes of %s".formatted(round, plan.rounds(), engine));
                 try (var lab = BenchLab.create(engine, plan)) {
                     measure(schedule, engine, lab);
                 }
@@ -68,8 +62,7 @@ public final class ColdBench {
         }
     }
 
-    private void measure(ColdSchedule schedule, Engine engine, BenchLab lab)
-            throws InterruptedException {
+    private void measure(ColdSchedule schedule, Engine engine, BenchLab lab) throws InterruptedException {
         results.add("time to healthy", engine, MILLIS, lab.startMillis());
         results.add("CPU of a node's start", engine, MILLIS, lab.startCpuMillis());
         var targets = lab.targets();

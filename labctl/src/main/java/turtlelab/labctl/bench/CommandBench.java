@@ -28,18 +28,13 @@ public final class CommandBench {
     public CommandBench(WarmBench.Plan plan, ProgramLocator programs, ProgressReporter progress) {
         this.plan = plan;
         this.progress = progress;
-        this.labctl =
-                ProgramLocator.launchers()
-                        .orElseThrow(
-                                () ->
-                                        LabException.invalid(
-                                                "--commands needs the launcher of a checkout or a"
-                                                        + " package"))
-                        .resolve("labctl");
-        this.etcdctl =
-                programs.allOnPath("etcdctl")
-                        .filter(it -> !ProgramLocator.isBundled(it))
-                        .findFirst();
+        this.labctl = ProgramLocator.launchers()
+                .orElseThrow(
+                        () -> LabException.invalid("--commands needs the launcher of a checkout or a" + " package"))
+                .resolve("labctl");
+        this.etcdctl = programs.allOnPath("etcdctl")
+                .filter(it -> !ProgramLocator.isBundled(it))
+                .findFirst();
     }
 
     /** Creates a lab, times each command once per round, and removes the lab. */

@@ -22,8 +22,7 @@ record CommandTimer(Path folder, Set<String> userVariables) {
     private static final Map<String, String> LOG_STARTUP =
             Map.of("_JAVA_OPTIONS", "-Xlog:startuptime:stderr:timemillis,uptimemillis");
 
-    private static final Pattern JVM_READY =
-            Pattern.compile("\\[(\\d+)ms *]\\[(\\d+)ms *] Create VM");
+    private static final Pattern JVM_READY = Pattern.compile("\\[(\\d+)ms *]\\[(\\d+)ms *] Create VM");
 
     /** The milliseconds before the JVM, in its startup, and from there to the exit. */
     record Phases(long launcher, long jvmStart, long program) {
@@ -65,12 +64,11 @@ record CommandTimer(Path folder, Set<String> userVariables) {
     private static ShellOutput run(ShellCommand command, int exitCode) {
         var output = new LocalShell(TIMEOUT).run(command);
         if (output.exitCode() != exitCode) {
-            throw LabException.unavailable(
-                    "`%s` exited with %d: %s"
-                            .formatted(
-                                    command.commandLine(),
-                                    output.exitCode(),
-                                    output.err().strip()));
+            throw LabException.unavailable("`%s` exited with %d: %s"
+                    .formatted(
+                            command.commandLine(),
+                            output.exitCode(),
+                            output.err().strip()));
         }
         return output;
     }

@@ -33,8 +33,7 @@ record FailoverBench(BenchLab lab) {
         var survivors = new ArrayList<>(all.urls());
         survivors.remove(lab.lab().urls(leader).client());
         var acknowledged = new ConcurrentLinkedQueue<Long>();
-        try (var connections =
-                BenchConnections.open(new BenchTargets(survivors, all.tls()), CLIENTS)) {
+        try (var connections = BenchConnections.open(new BenchTargets(survivors, all.tls()), CLIENTS)) {
             var loop = new GrpcLoadLoop(UnaryLoad.Put.of(CLIENTS), connections, CALL_TIMEOUT);
             var killer = Thread.ofVirtual().name("killer").start(() -> killAfterDelay(kill));
             long end = System.nanoTime() + LENGTH.toNanos();
@@ -42,8 +41,7 @@ record FailoverBench(BenchLab lab) {
             killer.join();
             acknowledged.add(end);
         }
-        new StartAction(kill.lab(), ProgressReporter.silent(), Duration.ofMinutes(1))
-                .run(List.of(kill.node()));
+        new StartAction(kill.lab(), ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
         new HealthWaiter(lab.lab(), ProgressReporter.silent(), RECOVERY_TIMEOUT)
                 .await(lab.lab().lab().nodes());
         return longestGap(acknowledged.stream().sorted().toList()) / 1e6;

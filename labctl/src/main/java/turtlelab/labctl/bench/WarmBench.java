@@ -25,20 +25,19 @@ public final class WarmBench {
     private static final Duration FILL_TIMEOUT = Duration.ofMinutes(10);
     private static final String FAILOVER = "failover gap";
     private static final String RESTART = "restart of all";
-    private static final List<BenchWorkload> WORKLOADS =
-            List.of(
-                    new UnaryWorkload(UnaryLoad.Put.of(1)),
-                    new UnaryWorkload(UnaryLoad.Put.of(64)),
-                    new UnaryWorkload(UnaryLoad.Put.of(512)),
-                    new UnaryWorkload(new UnaryLoad.Range(64, false)),
-                    new UnaryWorkload(new UnaryLoad.Range(64, true)),
-                    new UnaryWorkload(new UnaryLoad.Txn(64)),
-                    new UnaryWorkload(new UnaryLoad.Mixed(64)),
-                    new KeepAliveWorkload(64),
-                    new FanOutWorkload(1000, 1),
-                    new FanOutWorkload(1000, 100),
-                    new V2Workload(64, true),
-                    new V2Workload(64, false));
+    private static final List<BenchWorkload> WORKLOADS = List.of(
+            new UnaryWorkload(UnaryLoad.Put.of(1)),
+            new UnaryWorkload(UnaryLoad.Put.of(64)),
+            new UnaryWorkload(UnaryLoad.Put.of(512)),
+            new UnaryWorkload(new UnaryLoad.Range(64, false)),
+            new UnaryWorkload(new UnaryLoad.Range(64, true)),
+            new UnaryWorkload(new UnaryLoad.Txn(64)),
+            new UnaryWorkload(new UnaryLoad.Mixed(64)),
+            new KeepAliveWorkload(64),
+            new FanOutWorkload(1000, 1),
+            new FanOutWorkload(1000, 100),
+            new V2Workload(64, true),
+            new V2Workload(64, false));
 
     private final Plan plan;
     private final ProgressReporter progress;
@@ -48,8 +47,9 @@ public final class WarmBench {
     public WarmBench(Plan plan, ProgressReporter progress) {
         this.plan = plan;
         this.progress = progress;
-        this.workloads =
-                WORKLOADS.stream().filter(workload -> plan.includes(workload.name())).toList();
+        this.workloads = WORKLOADS.stream()
+                .filter(workload -> plan.includes(workload.name()))
+                .toList();
     }
 
     /**
@@ -130,8 +130,7 @@ public final class WarmBench {
         }
     }
 
-    private void measureMemoryAndRecovery(int round, Engine engine, BenchLab lab)
-            throws InterruptedException {
+    private void measureMemoryAndRecovery(int round, Engine engine, BenchLab lab) throws InterruptedException {
         var memory = BenchResults.Unit.MEGABYTES;
         results.add("memory of a node", engine, memory, lab.residentBytes() / 1024.0 / 1024.0);
         if (plan.watches() > 0) {
@@ -161,8 +160,7 @@ public final class WarmBench {
             progress.note("putting %d keys into %s".formatted(plan.fill(), engine));
             var load = UnaryLoad.Put.filling(plan.fill());
             var bound = new GrpcLoadLoop.Bound(FILL_TIMEOUT, plan.fill());
-            results.add(
-                    "fill, 512 clients", engine, new UnaryWorkload(load).run(lab.targets(), bound));
+            results.add("fill, 512 clients", engine, new UnaryWorkload(load).run(lab.targets(), bound));
         }
     }
 

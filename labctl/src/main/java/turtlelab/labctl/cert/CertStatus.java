@@ -22,18 +22,10 @@ public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, St
 
     /** Validates the copy in the CA's own folder. */
     public static CertStatus of(LabCa ca, CertSubject subject) {
-        return of(
-                ca,
-                subject,
-                subject.hosts().stream().findFirst(),
-                () -> Pem.certificates(ca.certificate(subject)));
+        return of(ca, subject, subject.hosts().stream().findFirst(), () -> Pem.certificates(ca.certificate(subject)));
     }
 
-    static CertStatus of(
-            LabCa ca,
-            CertSubject subject,
-            Optional<String> host,
-            Supplier<List<X509Certificate>> chain) {
+    static CertStatus of(LabCa ca, CertSubject subject, Optional<String> host, Supplier<List<X509Certificate>> chain) {
         try {
             var info = new CertificateInfo(chain.get().getFirst());
             return new CertStatus(subject, Optional.of(info), defect(ca, info, host));
@@ -60,11 +52,9 @@ public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, St
 
     /** Whole days, rounded up. */
     public long daysLeft() {
-        return info.map(
-                        it ->
-                                Math.ceilDiv(
-                                        Duration.between(Instant.now(), it.notAfter()).toSeconds(),
-                                        Duration.ofDays(1).toSeconds()))
+        return info.map(it -> Math.ceilDiv(
+                        Duration.between(Instant.now(), it.notAfter()).toSeconds(),
+                        Duration.ofDays(1).toSeconds()))
                 .orElse(0L);
     }
 }

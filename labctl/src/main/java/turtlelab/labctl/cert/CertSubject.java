@@ -27,8 +27,7 @@ public record CertSubject(String name, String commonName, List<String> hosts) {
 
     public static CertSubject user(String name) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9_.@-]{0,63}")) {
-            throw LabException.invalid(
-                    "user '%s': use up to 64 letters, digits and _.@-".formatted(name));
+            throw LabException.invalid("user '%s': use up to 64 letters, digits and _.@-".formatted(name));
         }
         return new CertSubject(CLIENT_PREFIX + name, name, List.of());
     }

@@ -88,25 +88,12 @@ public final class LabCa {
     /** The subjects of labctl's and all users' client certificates. */
     public List<CertSubject> clients() {
         try (var files = Files.list(folder)) {
-            var users =
-                    files.map(it -> String.valueOf(it.getFileName()))
-                            .filter(
-                                    it ->
-                                            it.startsWith(CertSubject.CLIENT_PREFIX)
-                                                    && it.endsWith(SERIALS))
-                            .sorted()
-                            .map(
-                                    it ->
-                                            it.substring(
-                                                    CertSubject.CLIENT_PREFIX.length(),
-                                                    it.lastIndexOf('.')))
-                            .map(CertSubject::user);
-            return Stream.concat(
-                            Stream.of(
-                                    CertSubject.LABCTL_PEER,
-                                    CertSubject.CLIENT_NO_CN,
-                                    CertSubject.ROOT),
-                            users)
+            var users = files.map(it -> String.valueOf(it.getFileName()))
+                    .filter(it -> it.startsWith(CertSubject.CLIENT_PREFIX) && it.endsWith(SERIALS))
+                    .sorted()
+                    .map(it -> it.substring(CertSubject.CLIENT_PREFIX.length(), it.lastIndexOf('.')))
+                    .map(CertSubject::user);
+            return Stream.concat(Stream.of(CertSubject.LABCTL_PEER, CertSubject.CLIENT_NO_CN, CertSubject.ROOT), users)
                     .distinct()
                     .toList();
         } catch (IOException e) {
@@ -154,8 +141,7 @@ public final class LabCa {
                 .isPresent();
     }
 
-    private void issue(
-            CertSubject subject, CertificateIssuer issuer, CertificateIssuer.Request request) {
+    private void issue(CertSubject subject, CertificateIssuer issuer, CertificateIssuer.Request request) {
         var issued = issuer.issue(request, keys(subject));
         Pem.write(
                 folder.resolve(subject.name() + SERIALS),
@@ -184,16 +170,14 @@ public final class LabCa {
     }
 
     private CertificateIssuer issuer() {
-        return new CertificateIssuer(
-                new CertifiedKey(Pem.certificates(certificate(SELF)), Pem.privateKey(key(SELF))));
+        return new CertificateIssuer(new CertifiedKey(Pem.certificates(certificate(SELF)), Pem.privateKey(key(SELF))));
     }
 
     private static CertifiedKey newCa() {
         return CertificateIssuer.createCa(request(SELF, List.of(), CA_VALIDITY));
     }
 
-    private static CertificateIssuer.Request request(
-            CertSubject subject, List<String> hosts, Duration validity) {
+    private static CertificateIssuer.Request request(CertSubject subject, List<String> hosts, Duration validity) {
         return new CertificateIssuer.Request(
                 "Turtle Lab", subject.commonName(), hosts, Instant.now().plus(validity));
     }

@@ -34,8 +34,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     private static final String CREATE_FOLDER = "umask 077 && mkdir -p \"$0\" && chmod 700 \"$0\"";
 
     private static final String RESTRICT_KEYS =
-            "chmod 600 \"$0\"/*.key && { [ \"$0\" != /etc/turtled/tls ]"
-                    + " || chown -R turtled \"$0\"; }";
+            "chmod 600 \"$0\"/*.key && { [ \"$0\" != /etc/turtled/tls ]" + " || chown -R turtled \"$0\"; }";
 
     public List<CertSubject> subjects() {
         return List.of(server(), peer());
@@ -46,19 +45,12 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     }
 
     private CertSubject peer() {
-        return new CertSubject(
-                node.name() + "-peer", CertSubject.PEER_CN, hosts(relayAddress().stream()));
+        return new CertSubject(node.name() + "-peer", CertSubject.PEER_CN, hosts(relayAddress().stream()));
     }
 
     private List<String> hosts(Stream<String> more) {
         return Stream.concat(
-                        Stream.of(
-                                address(),
-                                node.local(),
-                                node.vm(),
-                                node.name(),
-                                "localhost",
-                                "127.0.0.1"),
+                        Stream.of(address(), node.local(), node.vm(), node.name(), "localhost", "127.0.0.1"),
                         Stream.concat(externalAddress().stream(), more))
                 .distinct()
                 .toList();
@@ -95,7 +87,8 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         ca.initialize();
         for (var subject : subjects()) {
             ca.issueIfMissing(subject, LabCa.DEFAULT_VALIDITY);
-            var info = new CertificateInfo(Pem.certificates(ca.certificate(subject)).getFirst());
+            var info = new CertificateInfo(
+                    Pem.certificates(ca.certificate(subject)).getFirst());
             if (!subject.hosts().stream().allMatch(info::isValidFor)) {
                 ca.renew(subject, Duration.between(Instant.now(), info.notAfter()));
             }
@@ -113,7 +106,9 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     private void addSettings(String prefix, CertSubject subject, Map<String, String> settings) {
         settings.put(prefix + "CERT_FILE", pathOnNode(ca.certificate(subject)).toString());
         settings.put(prefix + "KEY_FILE", pathOnNode(ca.key(subject)).toString());
-        settings.put(prefix + "TRUSTED_CA_FILE", pathOnNode(ca.certificate(LabCa.SELF)).toString());
+        settings.put(
+                prefix + "TRUSTED_CA_FILE",
+                pathOnNode(ca.certificate(LabCa.SELF)).toString());
         settings.put(prefix + "CLIENT_CERT_AUTH", "true");
     }
 
@@ -144,8 +139,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
             return;
         }
         try {
-            var next =
-                    Files.write(Files.createTempFile(folder(), "crl", ".part"), Pem.crlAsDer(pem));
+            var next = Files.write(Files.createTempFile(folder(), "crl", ".part"), Pem.crlAsDer(pem));
             Files.move(next, Path.of(derCrl(pem.toString())), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -161,8 +155,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
 
     private List<X509Certificate> readFromNode(CertSubject subject) {
         var file = pathOnNode(ca.certificate(subject));
-        return Pem.certificates(
-                file, driver.shell(node).expect(ShellCommand.of("cat", file.toString())));
+        return Pem.certificates(file, driver.shell(node).expect(ShellCommand.of("cat", file.toString())));
     }
 
     private Path pathOnNode(Path file) {

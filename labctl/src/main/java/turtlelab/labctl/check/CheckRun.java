@@ -38,8 +38,7 @@ public final class CheckRun {
     }
 
     /** Keeps a begun recording going, and completes it. An interrupt ends the load early. */
-    public void run(Optional<LiveLab> lab, FaultScript script, Options options)
-            throws InterruptedException {
+    public void run(Optional<LiveLab> lab, FaultScript script, Options options) throws InterruptedException {
         if (lab.isPresent()) {
             try (var monitor = new NodeMonitor(lab.get(), recorder, output);
                     var _ = new FaultListener(lab.get(), it -> recordFault(it, monitor))) {
@@ -57,11 +56,10 @@ public final class CheckRun {
     }
 
     private void loadAndCatchUp(Phase load, Options options) {
-        untilInterrupted(
-                () -> {
-                    load.run();
-                    awaitAnomaly(options.isAnomalyPending());
-                });
+        untilInterrupted(() -> {
+            load.run();
+            awaitAnomaly(options.isAnomalyPending());
+        });
         output.accept("Waiting for all members to catch up.");
         untilInterrupted(recorder::catchUp);
     }
@@ -76,8 +74,7 @@ public final class CheckRun {
     }
 
     /** Runs a script, and continues after healing for long enough to see whether writes resume. */
-    private void runScript(LiveLab lab, FaultScript script, Options options)
-            throws InterruptedException {
+    private void runScript(LiveLab lab, FaultScript script, Options options) throws InterruptedException {
         var end = Deadline.in(options.length().orElse(ScriptRunner.UNLIMITED), time);
         if (!script.steps().isEmpty()) {
             try {
@@ -102,22 +99,16 @@ public final class CheckRun {
      * @param isAnomalyPending whether a requested anomaly has yet to be injected
      */
     public record Options(
-            Optional<Duration> length,
-            Duration recovery,
-            boolean force,
-            BooleanSupplier isAnomalyPending) {}
+            Optional<Duration> length, Duration recovery, boolean force, BooleanSupplier isAnomalyPending) {}
 
     /** A short run on a slow machine may have had no request that the anomaly applies to. */
     private void awaitAnomaly(BooleanSupplier isPending) throws InterruptedException {
         if (isPending.getAsBoolean()) {
             output.accept("Continuing until the anomaly has been injected.");
         }
-        for (var end = Deadline.in(ANOMALY_TIMEOUT, time);
-                isPending.getAsBoolean();
-                time.pause(POLL_INTERVAL)) {
+        for (var end = Deadline.in(ANOMALY_TIMEOUT, time); isPending.getAsBoolean(); time.pause(POLL_INTERVAL)) {
             if (end.isOver()) {
-                recorder.aborted(
-                        "the anomaly was never injected: choose a --workload that it applies to");
+                recorder.aborted("the anomaly was never injected: choose a --workload that it applies to");
                 return;
             }
             poll();
@@ -134,12 +125,11 @@ public final class CheckRun {
         long operations = recorder.operations();
         if (nextReport.isOver()) {
             nextReport = Deadline.in(REPORT_INTERVAL, time);
-            output.accept(
-                    String.format(
-                            Locale.ROOT,
-                            "%6.1f s  %d operations so far",
-                            time.since(startNanos).toMillis() / 1e3,
-                            operations));
+            output.accept(String.format(
+                    Locale.ROOT,
+                    "%6.1f s  %d operations so far",
+                    time.since(startNanos).toMillis() / 1e3,
+                    operations));
         }
     }
 

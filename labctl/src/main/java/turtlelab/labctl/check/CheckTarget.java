@@ -29,8 +29,7 @@ import turtlelab.labctl.lab.status.LabDescription;
  * @param urls the members' URLs by display name
  * @param lab the lab whose faults are injected and recorded; empty for an external cluster
  */
-public record CheckTarget(
-        String title, SequencedMap<String, URI> urls, Optional<LiveLab> lab, Tls tls) {
+public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional<LiveLab> lab, Tls tls) {
 
     private static final int MAX_MEMBERS = 15;
     private static final long DEFAULT_ELECTION_MILLIS = 1000;
@@ -51,22 +50,17 @@ public record CheckTarget(
         if (urls.size() > MAX_MEMBERS) {
             throw new InvalidFaultException("--endpoints: name at most " + MAX_MEMBERS);
         }
-        return new CheckTarget(
-                "The cluster at " + String.join(", ", urls.keySet()), urls, Optional.empty(), tls);
+        return new CheckTarget("The cluster at " + String.join(", ", urls.keySet()), urls, Optional.empty(), tls);
     }
 
     private static URI url(String text) {
         var invalid =
-                new InvalidFaultException(
-                        "--endpoints %s: use http://HOST:PORT or https://HOST:PORT"
-                                .formatted(text));
+                new InvalidFaultException("--endpoints %s: use http://HOST:PORT or https://HOST:PORT".formatted(text));
         try {
             return Optional.of(new URI(text))
-                    .filter(
-                            it ->
-                                    String.valueOf(it.getScheme()).matches("https?")
-                                            && UrlAuthority.of(it).port() > 0
-                                            && UrlAuthority.of(it).port() < 1 << 16)
+                    .filter(it -> String.valueOf(it.getScheme()).matches("https?")
+                            && UrlAuthority.of(it).port() > 0
+                            && UrlAuthority.of(it).port() < 1 << 16)
                     .orElseThrow(() -> invalid);
         } catch (URISyntaxException _) {
             throw invalid;
@@ -78,17 +72,11 @@ public record CheckTarget(
      * in etcd 3.4), since a returning member then deposes the leader, possibly several times.
      */
     public Duration recovery() {
-        boolean preVotes =
-                lab.stream()
-                        .allMatch(
-                                it ->
-                                        it.lab().nodes().stream()
-                                                .allMatch(node -> preVotes(it, node)));
-        long election =
-                setting("ETCD_ELECTION_TIMEOUT", String.valueOf(DEFAULT_ELECTION_MILLIS))
-                        .mapToLong(Long::parseLong)
-                        .max()
-                        .orElse(DEFAULT_ELECTION_MILLIS);
+        boolean preVotes = lab.stream().allMatch(it -> it.lab().nodes().stream().allMatch(node -> preVotes(it, node)));
+        long election = setting("ETCD_ELECTION_TIMEOUT", String.valueOf(DEFAULT_ELECTION_MILLIS))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(DEFAULT_ELECTION_MILLIS);
         return Duration.ofMillis(election * (preVotes ? 2 : 8));
     }
 
@@ -104,18 +92,14 @@ public record CheckTarget(
     private Stream<String> setting(String name, String fallback) {
         return lab.stream()
                 .map(LiveLab::lab)
-                .flatMap(
-                        it -> it.nodes().stream().map(node -> it.settings().variables(node.name())))
+                .flatMap(it -> it.nodes().stream().map(node -> it.settings().variables(node.name())))
                 .map(it -> it.getOrDefault(name, fallback));
     }
 
     /** A warning if an external cluster has more members than there are endpoints. */
     public Optional<String> missingMembers(String login) {
-        var config =
-                ClientConfig.of(
-                                List.of(urls.firstEntry().getValue().toString()),
-                                Duration.ofSeconds(2))
-                        .with(ClientCredentials.of(tls, Login.parse(login)));
+        var config = ClientConfig.of(List.of(urls.firstEntry().getValue().toString()), Duration.ofSeconds(2))
+                .with(ClientCredentials.of(tls, Login.parse(login)));
         return lab.isPresent()
                 ? Optional.empty()
                 : new NodeClient(config)
@@ -123,28 +107,17 @@ public record CheckTarget(
                         .toOptional()
                         .map(List::size)
                         .filter(it -> it > urls.size())
-                        .map(
-                                it ->
-                                        ("Warning: --endpoints names %d of %d members,"
-                                                        + " so the others are not checked.")
-                                                .formatted(urls.size(), it));
+                        .map(it -> ("Warning: --endpoints names %d of %d members," + " so the others are not checked.")
+                                .formatted(urls.size(), it));
     }
 
     /** Creates clients for this key prefix. */
     public List<CheckClient> connect(String prefix, String login) {
         var credentials = ClientCredentials.of(tls, Login.parse(login));
-        var timeout =
-                lab.map(it -> it.driver().requestTimeout().dividedBy(2))
-                        .orElse(Duration.ofSeconds(1));
+        var timeout = lab.map(it -> it.driver().requestTimeout().dividedBy(2)).orElse(Duration.ofSeconds(1));
         var members = new ArrayList<CheckClient>();
-        urls.forEach(
-                (name, url) ->
-                        members.add(
-                                new GrpcCheckClient(
-                                        name,
-                                        ClientConfig.of(List.of(url.toString()), timeout)
-                                                .with(credentials),
-                                        prefix)));
+        urls.forEach((name, url) -> members.add(new GrpcCheckClient(
+                name, ClientConfig.of(List.of(url.toString()), timeout).with(credentials), prefix)));
         return members;
     }
 }

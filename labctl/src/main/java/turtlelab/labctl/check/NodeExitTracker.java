@@ -44,17 +44,11 @@ final class NodeExitTracker {
             return;
         }
         var lines = log.next();
-        lines.panic()
-                .ifPresentOrElse(
-                        listener::crashed,
-                        () -> {
-                            if (pid != NONE
-                                    && !exitExpected
-                                    && !underFatalFault
-                                    && !lines.showsOrderlyStop()) {
-                                listener.crashed(lines.end());
-                            }
-                        });
+        lines.panic().ifPresentOrElse(listener::crashed, () -> {
+            if (pid != NONE && !exitExpected && !underFatalFault && !lines.showsOrderlyStop()) {
+                listener.crashed(lines.end());
+            }
+        });
         if (pid != NONE) {
             listener.processChanged(false);
         }

@@ -24,9 +24,8 @@ final class NodeMonitor implements AutoCloseable {
 
     private final LiveLab lab;
     private final Map<NodeSpec, NodeExitTracker> trackers = new LinkedHashMap<>();
-    private final ScheduledExecutorService executor =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("node-monitor").factory());
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("node-monitor").factory());
 
     /** The nodes that a fatal fault has hit since the last poll. */
     private final Set<String> hit = ConcurrentHashMap.newKeySet();
@@ -53,9 +52,7 @@ final class NodeMonitor implements AutoCloseable {
             trackers.put(node, new NodeExitTracker(pid(node), log, reporter));
         }
         long interval = lab.driver().requestTimeout().dividedBy(10).toMillis();
-        var _ =
-                executor.scheduleWithFixedDelay(
-                        this::poll, interval, interval, TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleWithFixedDelay(this::poll, interval, interval, TimeUnit.MILLISECONDS);
     }
 
     void injected(Fault fault) {
@@ -65,15 +62,14 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     private synchronized void poll() {
-        trackers.forEach(
-                (node, tracker) -> {
-                    long pid = pid(node); // first: a fault is listed before it ends the process
-                    var faults = new FaultStore(lab.faultDaemon()).read().faults();
-                    if (hit.remove(node.name())) {
-                        tracker.expectExit();
-                    }
-                    tracker.poll(pid, faults.stream().anyMatch(it -> it.mayTerminate(node.name())));
-                });
+        trackers.forEach((node, tracker) -> {
+            long pid = pid(node); // first: a fault is listed before it ends the process
+            var faults = new FaultStore(lab.faultDaemon()).read().faults();
+            if (hit.remove(node.name())) {
+                tracker.expectExit();
+            }
+            tracker.poll(pid, faults.stream().anyMatch(it -> it.mayTerminate(node.name())));
+        });
     }
 
     /** A machine that cannot be reached runs no node that clients could use. */

@@ -26,11 +26,10 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "bench",
         header = "Benchmark engines side by side in temporary labs.",
-        description =
-                "Starts three nodes of each engine in a temporary folder on unused loopback"
-                    + " addresses, runs the same clients against them in turn, kills leaders,"
-                    + " restarts, prints medians and ratios, and removes everything. Your lab is"
-                    + " not touched, but stop it for accurate results.",
+        description = "Starts three nodes of each engine in a temporary folder on unused loopback"
+                + " addresses, runs the same clients against them in turn, kills leaders,"
+                + " restarts, prints medians and ratios, and removes everything. Your lab is"
+                + " not touched, but stop it for accurate results.",
         footer = {
             "%nExamples:",
             "  labctl bench",
@@ -58,9 +57,8 @@ final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             paramLabel = "TEXT",
-            description =
-                    "Run only benchmarks whose name contains this text, such as put, 'range, 64',"
-                            + " failover or restart. May be repeated.")
+            description = "Run only benchmarks whose name contains this text, such as put, 'range, 64',"
+                    + " failover or restart. May be repeated.")
     private List<String> only = List.of();
 
     @Option(
@@ -74,9 +72,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "3",
-            description =
-                    "How long each load runs, except with --cold and --commands"
-                            + " (${DEFAULT-VALUE}).")
+            description = "How long each load runs, except with --cold and --commands" + " (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
@@ -90,8 +86,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--watches",
             paramLabel = "N",
             defaultValue = "0",
-            description =
-                    "Measure the leader's memory with this many idle watches, such as 100000.")
+            description = "Measure the leader's memory with this many idle watches, such as 100000.")
     private int watches;
 
     @Option(
@@ -101,21 +96,15 @@ final class BenchCommand implements Callable<Integer> {
             description = "Java heap of each turtled (${DEFAULT-VALUE}).")
     private String heap = "";
 
-    @Option(
-            names = "--cold",
-            description = "Measure the first minute of fresh clusters, and their CPU time.")
+    @Option(names = "--cold", description = "Measure the first minute of fresh clusters, and their CPU time.")
     private boolean cold;
 
     @Option(
             names = "--commands",
-            description =
-                    "Measure how long ctl, status, fault and lesson check take, beside etcdctl.")
+            description = "Measure how long ctl, status, fault and lesson check take, beside etcdctl.")
     private boolean commands;
 
-    @Option(
-            names = "--busy",
-            paramLabel = "N",
-            description = "Run this many CPU-bound processes meanwhile, up to 64.")
+    @Option(names = "--busy", paramLabel = "N", description = "Run this many CPU-bound processes meanwhile, up to 64.")
     private int busy;
 
     @Option(names = "--tls", description = "Use mutual TLS on all ports of all engines.")
@@ -124,7 +113,8 @@ final class BenchCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @ParentCommand private @Nullable Labctl labctl;
+    @ParentCommand
+    private @Nullable Labctl labctl;
 
     @Override
     public Integer call() throws InterruptedException, IOException {
@@ -134,9 +124,7 @@ final class BenchCommand implements Callable<Integer> {
         GRPC.setLevel(Level.WARNING);
         var session = labctl.session();
         var length = Duration.ofSeconds(seconds);
-        var plan =
-                new WarmBench.Plan(
-                        engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
+        var plan = new WarmBench.Plan(engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
         check(plan);
         session.requireFullSpeed();
         try (var progress = session.terminal().progress(session.streams())) {
@@ -151,8 +139,7 @@ final class BenchCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private BenchResults run(
-            WarmBench.Plan plan, ProgramLocator programs, ProgressReporter progress)
+    private BenchResults run(WarmBench.Plan plan, ProgramLocator programs, ProgressReporter progress)
             throws InterruptedException, IOException {
         if (commands) {
             return new CommandBench(plan, programs, progress).run();
@@ -168,21 +155,18 @@ final class BenchCommand implements Callable<Integer> {
         }
         boolean hasLoadOptions = cold || tls || !only.isEmpty() || plan.fill() > 0 || watches > 0;
         if (commands && (hasLoadOptions || !engines.contains(Engine.TURTLED))) {
-            throw OptionValues.invalid(
-                    "--commands measures a default lab of turtled: leave out --engines, --cold,"
-                            + " --tls, --only, --fill and --watches");
+            throw OptionValues.invalid("--commands measures a default lab of turtled: leave out --engines, --cold,"
+                    + " --tls, --only, --fill and --watches");
         }
         if (cold && (plan.fill() > 0 || watches > 0)) {
-            throw OptionValues.invalid(
-                    "--cold measures empty clusters: leave --fill and --watches out");
+            throw OptionValues.invalid("--cold measures empty clusters: leave --fill and --watches out");
         }
     }
 
     private static int keys(String text) {
         var number = text.toLowerCase(Locale.ROOT).replace("k", "000").replace("m", "000000");
         if (!number.matches("[0-9]{1,9}")) {
-            throw LabException.invalid(
-                    "--fill %s: use a number of keys such as 100000, 200k or 1M".formatted(text));
+            throw LabException.invalid("--fill %s: use a number of keys such as 100000, 200k or 1M".formatted(text));
         }
         return Integer.parseInt(number);
     }

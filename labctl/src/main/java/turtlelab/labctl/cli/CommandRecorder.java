@@ -23,33 +23,24 @@ final class CommandRecorder {
     private CommandRecorder() {}
 
     static int run(CliSession session, List<String> args, ToIntFunction<CliSession> command) {
-        var folder =
-                LabFolder.beside(labFileArgument(args).orElseGet(session::labFile), session.seat());
+        var folder = LabFolder.beside(labFileArgument(args).orElseGet(session::labFile), session.seat());
         if (args.isEmpty() || !CommandLog.hasReaders(folder)) {
             return command.applyAsInt(session);
         }
         long began = FaultStore.now();
-        int exit =
-                CommandCapture.isWanted(folder, args, session.environment())
-                        ? runCaptured(session, folder, args, command)
-                        : command.applyAsInt(session);
-        CommandLog.append(
-                folder, new CommandLog.Entry(began, FaultStore.now() - began, redact(args), exit));
+        int exit = CommandCapture.isWanted(folder, args, session.environment())
+                ? runCaptured(session, folder, args, command)
+                : command.applyAsInt(session);
+        CommandLog.append(folder, new CommandLog.Entry(began, FaultStore.now() - began, redact(args), exit));
         return exit;
     }
 
     private static int runCaptured(
-            CliSession session,
-            LabFolder folder,
-            List<String> args,
-            ToIntFunction<CliSession> command) {
+            CliSession session, LabFolder folder, List<String> args, ToIntFunction<CliSession> command) {
         var capture = new CommandCapture(folder, redact(args), session.environment());
-        Supplier<Optional<LiveLab>> lab =
-                () -> folder.recorded().map(it -> live(it, folder, session));
-        int exit =
-                command.applyAsInt(
-                        session.with(capture.begin(session.streams(), lab), session.terminal())
-                                .with(capture.environment()));
+        Supplier<Optional<LiveLab>> lab = () -> folder.recorded().map(it -> live(it, folder, session));
+        int exit = command.applyAsInt(session.with(capture.begin(session.streams(), lab), session.terminal())
+                .with(capture.environment()));
         capture.end(exit, lab);
         return exit;
     }
@@ -78,11 +69,8 @@ final class CommandRecorder {
             boolean follows = i > 0 && args.get(i - 1).matches(SECRET);
             boolean ofUser = i > 1 && args.subList(0, i - 1).contains("user");
             var arg =
-                    args.get(i)
-                            .replaceFirst("(?s)^(" + SECRET + ")=.*", "$1=…")
-                            .replaceFirst("(?s)^-u[^=].*", "-u…");
-            redacted.add(
-                    follows ? "…" : ofUser ? arg.replaceFirst("(?s)^([^-][^:]*):.*", "$1") : arg);
+                    args.get(i).replaceFirst("(?s)^(" + SECRET + ")=.*", "$1=…").replaceFirst("(?s)^-u[^=].*", "-u…");
+            redacted.add(follows ? "…" : ofUser ? arg.replaceFirst("(?s)^([^-][^:]*):.*", "$1") : arg);
         }
         return redacted;
     }

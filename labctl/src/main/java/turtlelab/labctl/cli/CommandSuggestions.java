@@ -12,23 +12,22 @@ import turtlelab.common.base.Spelling;
 /** A source of suggestions for mistyped commands, and for command names from other tools. */
 final class CommandSuggestions {
 
-    private static final Map<String, String> SYNONYMS =
-            Map.ofEntries(
-                    entry("list ls ps nodes info show health", "status"),
-                    entry("create run launch raise boot begin", "up"),
-                    entry("destroy delete rm clean teardown", "down"),
-                    entry("log tail", "logs"),
-                    entry("crash", "kill"),
-                    entry("halt shutdown quit", "stop"),
-                    entry("suspend freeze", "pause"),
-                    entry("unpause continue thaw", "resume"),
-                    entry("ssh shell sh bash attach", "exec"),
-                    entry("conf settings env", "config"),
-                    entry("check diagnose", "doctor"),
-                    entry("grow scale", "add"),
-                    entry("benchmark perf", "bench"),
-                    entry("get put del watch txn lease endpoint alarm compaction defrag", "ctl"),
-                    entry("member members snapshot cluster-health auth user role", "ctl"));
+    private static final Map<String, String> SYNONYMS = Map.ofEntries(
+            entry("list ls ps nodes info show health", "status"),
+            entry("create run launch raise boot begin", "up"),
+            entry("destroy delete rm clean teardown", "down"),
+            entry("log tail", "logs"),
+            entry("crash", "kill"),
+            entry("halt shutdown quit", "stop"),
+            entry("suspend freeze", "pause"),
+            entry("unpause continue thaw", "resume"),
+            entry("ssh shell sh bash attach", "exec"),
+            entry("conf settings env", "config"),
+            entry("check diagnose", "doctor"),
+            entry("grow scale", "add"),
+            entry("benchmark perf", "bench"),
+            entry("get put del watch txn lease endpoint alarm compaction defrag", "ctl"),
+            entry("member members snapshot cluster-health auth user role", "ctl"));
 
     private CommandSuggestions() {}
 
@@ -40,7 +39,9 @@ final class CommandSuggestions {
                 .filter(commands::contains)
                 .findFirst()
                 .map(command -> command.equals(CtlCommand.NAME) ? command + " " + word : command)
-                .or(() -> commands.stream().filter(command -> isTypoOf(word, command)).findFirst());
+                .or(() -> commands.stream()
+                        .filter(command -> isTypoOf(word, command))
+                        .findFirst());
     }
 
     /** The same letters in another order, or one letter too many, too few or wrong. */

@@ -62,8 +62,7 @@ final class CtlCommand {
     private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
     private static final Set<String> ENDPOINT_VARIABLES =
             Set.of(ENDPOINTS, "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS", "ETCDCTL_DISCOVERY_SRV");
-    private static final Set<String> ENDPOINT_FLAGS =
-            Set.of("endpoints", "endpoint", "peers", "discovery-srv");
+    private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers", "discovery-srv");
 
     /** In lab time; longer than a node's own request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -83,16 +82,11 @@ final class CtlCommand {
         if (session.seat().isPresent()) {
             env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
         }
-        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains)
-                || namesEndpoints(args, env)) {
+        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints(args, env)) {
             return env;
         }
         LabOptions.findIn(session)
-                .map(
-                        it ->
-                                EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE)
-                                        ? snapshotSource(it)
-                                        : it.endpoints())
+                .map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
                 .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
                 .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
         return env;
@@ -102,13 +96,13 @@ final class CtlCommand {
     private static String snapshotSource(LiveLab lab) {
         try {
             var status = new ClusterProbe(lab).probeRoles();
-            var responding =
-                    status.reports().stream().filter(it -> it.status().isPresent()).findFirst();
-            return lab.endpoint(
-                    status.leader()
-                            .or(() -> responding)
-                            .orElse(status.reports().getFirst())
-                            .node());
+            var responding = status.reports().stream()
+                    .filter(it -> it.status().isPresent())
+                    .findFirst();
+            return lab.endpoint(status.leader()
+                    .or(() -> responding)
+                    .orElse(status.reports().getFirst())
+                    .node());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return lab.endpoints();
@@ -120,10 +114,9 @@ final class CtlCommand {
         Supplier<Optional<LiveLab>> target =
                 () -> LabOptions.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
         boolean hasCertificates = Files.exists(folder(session).certificates());
-        var files =
-                (hasCertificates ? target.get() : Optional.<LiveLab>empty())
-                        .filter(it -> it.lab().tls())
-                        .map(it -> it.authority().files(CertSubject.ROOT));
+        var files = (hasCertificates ? target.get() : Optional.<LiveLab>empty())
+                .filter(it -> it.lab().tls())
+                .map(it -> it.authority().files(CertSubject.ROOT));
         var clockSpeed = new FaultDaemonProcess(folder(session)).pace();
         var slowedLab = clockSpeed == ClockSpeed.FULL ? Optional.<LiveLab>empty() : target.get();
         var adjusted = slowedLab.map(it -> slowed(ctlContext, clockSpeed, it)).orElse(ctlContext);
@@ -137,13 +130,11 @@ final class CtlCommand {
     }
 
     private static boolean isTarget(LiveLab lab, CtlContext ctlContext, List<String> args) {
-        var named =
-                String.join(" ", args)
-                        + ENDPOINT_VARIABLES.stream()
-                                .map(it -> ctlContext.environment().getOrDefault(it, ""))
-                                .toList();
-        return Stream.of(lab.endpoints().split(",", -1))
-                .anyMatch(it -> named.contains(it.replaceFirst(".*//", "")));
+        var named = String.join(" ", args)
+                + ENDPOINT_VARIABLES.stream()
+                        .map(it -> ctlContext.environment().getOrDefault(it, ""))
+                        .toList();
+        return Stream.of(lab.endpoints().split(",", -1)).anyMatch(it -> named.contains(it.replaceFirst(".*//", "")));
     }
 
     private static CtlContext slowed(CtlContext ctlContext, ClockSpeed clockSpeed, LiveLab lab) {
@@ -162,11 +153,10 @@ final class CtlCommand {
 
     private static boolean namesEndpoints(List<String> args, Map<String, String> environment) {
         // What follows `watch --` belongs to another program.
-        var own =
-                new ArrayList<>(
-                        EtcdctlMain.calls(args, V3Subcommand.WATCH)
-                                ? args.stream().takeWhile(it -> !it.equals("--")).toList()
-                                : args);
+        var own = new ArrayList<>(
+                EtcdctlMain.calls(args, V3Subcommand.WATCH)
+                        ? args.stream().takeWhile(it -> !it.equals("--")).toList()
+                        : args);
         if (EtcdctlMain.calls(args, V3Subcommand.MEMBER_ADD)) {
             own.removeIf(MemberAddGuard.FORCE::equals);
         }

@@ -70,22 +70,17 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
     public static void main(String... args) {
-        UserLocale.findUndecoded(args)
-                .ifPresent(
-                        it -> {
-                            System.err.println((isEtcdctl() ? "Error: " : "labctl: ") + it);
-                            System.exit(ExitCodes.USAGE);
-                        });
+        UserLocale.findUndecoded(args).ifPresent(it -> {
+            System.err.println((isEtcdctl() ? "Error: " : "labctl: ") + it);
+            System.exit(ExitCodes.USAGE);
+        });
         NameServerOverride.disableCache();
         useOwnNameServer(System.getenv().getOrDefault(NAME_SERVER, ""));
         boolean isClient = isEtcdctl() || isCtl(args);
         useInvokedName(isClient);
         // Initializing libraries is most of a short command. A second CPU starts with the one that
         // this thread needs last.
-        Thread.ofPlatform()
-                .daemon()
-                .name("preload")
-                .start(isClient ? GrpcChannels::preload : LabFolder::preload);
+        Thread.ofPlatform().daemon().name("preload").start(isClient ? GrpcChannels::preload : LabFolder::preload);
         System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(args));
     }
 
@@ -136,9 +131,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
                 folder,
                 Drivers::open,
                 new LiveLab.HostContext(
-                        ProgramLocator.ofThisMachine(environment),
-                        Clock.SYSTEM,
-                        ClientVariables.login(environment)),
+                        ProgramLocator.ofThisMachine(environment), Clock.SYSTEM, ClientVariables.login(environment)),
                 LabRegistry.of(environment));
     }
 
@@ -154,8 +147,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     @Override
     public int callEtcdctl(CliSession other, List<String> args) {
-        return CommandRecorder.run(
-                other, new Labctl(other).inFull(args), it -> new Labctl(it).etcdctl(args));
+        return CommandRecorder.run(other, new Labctl(other).inFull(args), it -> new Labctl(it).etcdctl(args));
     }
 
     @Override
@@ -189,9 +181,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
                     isCtl(args)
                             ? inFull(seatArgs.args().subList(1, seatArgs.args().size()))
                             : seatArgs.args(),
-                    it ->
-                            new Labctl(it, isTopLevel)
-                                    .dispatch(seatArgs.args().toArray(String[]::new)));
+                    it -> new Labctl(it, isTopLevel).dispatch(seatArgs.args().toArray(String[]::new)));
         } catch (LabException e) { // no such seat, or the lab's record is damaged
             return failed(e);
         }
@@ -199,9 +189,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     /** An etcdctl command line as lessons and incidents record it. */
     private List<String> inFull(List<String> args) {
-        return Stream.concat(
-                        Stream.of(CtlCommand.NAME),
-                        EtcdctlMain.complete(args, session.environment()).stream())
+        return Stream.concat(Stream.of(CtlCommand.NAME), EtcdctlMain.complete(args, session.environment()).stream())
                 .toList();
     }
 
@@ -214,8 +202,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
             return ctl(List.of(args).subList(1, args.length));
         }
         if (args.length > 0 && args[0].equals(EtcdutlCommand.NAME)) {
-            return EtcdutlMain.run(
-                    List.of(args).subList(1, args.length), setting(session.environment()));
+            return EtcdutlMain.run(List.of(args).subList(1, args.length), setting(session.environment()));
         }
         var line = commandLine(LabctlCommands.neededBy(args));
         return line.execute(
@@ -237,8 +224,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
             for (var mixin : parsed.asCommandLineList().getLast().getMixins().values()) {
                 if (mixin instanceof LabOptions lab) {
                     lab.updateRegistry();
-                    RoomAgent.afterCommand(
-                            parsed.subcommand().commandSpec().name(), isTopLevel, lab);
+                    RoomAgent.afterCommand(parsed.subcommand().commandSpec().name(), isTopLevel, lab);
                 }
             }
         }
@@ -247,12 +233,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
     private CtlContext setting(Map<String, String> environment) {
         var snapshots = new TurtledSnapshots(ProgramLocator.ofThisMachine(environment));
         return new CtlContext(
-                session.streams(),
-                environment,
-                Clock.SYSTEM,
-                MemberAddGuard.NONE,
-                snapshots,
-                TlsFiles.NONE);
+                session.streams(), environment, Clock.SYSTEM, MemberAddGuard.NONE, snapshots, TlsFiles.NONE);
     }
 
     CommandLine commandLine(List<Class<?>> commands) {
@@ -263,15 +244,11 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         line.setOut(PrintStreamWriter.on(streams.out()));
         line.setErr(PrintStreamWriter.on(streams.err()));
         line.setUsageHelpWidth(Math.max(MIN_WIDTH, HELP_WIDTH - invokedName().extraWidth()));
-        line.setColorScheme(
-                CommandLine.Help.defaultColorScheme(
-                        session.terminal().colours()
-                                ? CommandLine.Help.Ansi.ON
-                                : CommandLine.Help.Ansi.OFF));
+        line.setColorScheme(CommandLine.Help.defaultColorScheme(
+                session.terminal().colours() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
         line.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        line.getHelpSectionMap()
-                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
         addSharedOptions(line);
         session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
         line.setExpandAtFiles(isTopLevel); // a page or a lesson must not read files that way
@@ -291,11 +268,10 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
             return; // "help" has its own
         }
         command.getCommandSpec()
-                .addOption(
-                        CommandLine.Model.OptionSpec.builder("-h", "--help")
-                                .usageHelp(true)
-                                .description("Show this help.")
-                                .build());
+                .addOption(CommandLine.Model.OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("Show this help.")
+                        .build());
     }
 
     private int usageError(ParameterException e) {

@@ -52,72 +52,58 @@ import turtlelab.labctl.cli.view.ViewCommand;
 final class LabctlCommands {
 
     /** In the order of the help. */
-    private static final List<Group> GROUPS =
-            List.of(
-                    group(
-                            "Lab",
-                            InitCommand.class,
-                            UpCommand.class,
-                            StartCommand.class,
-                            StopCommand.class,
-                            RestartCommand.class,
-                            DownCommand.class,
-                            TemporaryCommand.class),
-                    group(
-                            "Inspect",
-                            StatusCommand.class,
-                            LogsCommand.class,
-                            ExecCommand.class,
-                            ConfigCommand.class,
-                            DoctorCommand.class,
-                            LabsCommand.class,
-                            ViewCommand.class),
-                    group(
-                            "Clients",
-                            CtlCommand.class,
-                            EtcdutlCommand.class,
-                            EnvCommand.class,
-                            KubeCommand.class,
-                            CertsCommand.class),
-                    group(
-                            "Faults",
-                            KillCommand.class,
-                            PauseCommand.class,
-                            ResumeCommand.class,
-                            FaultCommand.class,
-                            TimeCommand.class),
-                    group(
-                            "Test and measure",
-                            TestCommand.class,
-                            CheckCommand.class,
-                            BenchCommand.class,
-                            CompareCommand.class),
-                    group(
-                            "Membership",
-                            AddCommand.class,
-                            ReplaceCommand.class,
-                            QuorumCommand.class,
-                            WhatIfCommand.class,
-                            JoinCommand.class,
-                            AutoCommand.class),
-                    group(
-                            "Discovery",
-                            DiscoveryCommand.class,
-                            DnsCommand.class,
-                            DnsClusterCommand.class),
-                    group(
-                            "Teaching",
-                            LessonCommand.class,
-                            IncidentCommand.class,
-                            RoomCommand.class),
-                    group(
-                            "Setup",
-                            InstallCommand.class,
-                            UninstallCommand.class,
-                            ToolsCommand.class,
-                            CompletionCommand.class,
-                            VersionCommand.class,
-                            HelpCommand.class));
+    private static final List<Group> GROUPS = List.of(
+            group(
+                    "Lab",
+                    InitCommand.class,
+                    UpCommand.class,
+                    StartCommand.class,
+                    StopCommand.class,
+                    RestartCommand.class,
+                    DownCommand.class,
+                    TemporaryCommand.class),
+            group(
+                    "Inspect",
+                    StatusCommand.class,
+                    LogsCommand.class,
+                    ExecCommand.class,
+                    ConfigCommand.class,
+                    DoctorCommand.class,
+                    LabsCommand.class,
+                    ViewCommand.class),
+            group(
+                    "Clients",
+                    CtlCommand.class,
+                    EtcdutlCommand.class,
+                    EnvCommand.class,
+                    KubeCommand.class,
+                    CertsCommand.class),
+            group(
+                    "Faults",
+                    KillCommand.class,
+                    PauseCommand.class,
+                    ResumeCommand.class,
+                    FaultCommand.class,
+                    TimeCommand.class),
+            group("Test and measure", TestCommand.class, CheckCommand.class, BenchCommand.class, CompareCommand.class),
+            group(
+                    "Membership",
+                    AddCommand.class,
+                    ReplaceCommand.class,
+                    QuorumCommand.class,
+                    WhatIfCommand.class,
+                    JoinCommand.class,
+                    AutoCommand.class),
+            group("Discovery", DiscoveryCommand.class, DnsCommand.class, DnsClusterCommand.class),
+            group("Teaching", LessonCommand.class, IncidentCommand.class, RoomCommand.class),
+            group(
+                    "Setup",
+                    InstallCommand.class,
+                    UninstallCommand.class,
+                    ToolsCommand.class,
+                    CompletionCommand.class,
+                    VersionCommand.class,
+                    HelpCommand.class));
 
     private static final List<Class<?>> ALL =
             GROUPS.stream().flatMap(it -> it.commands().stream()).toList();
@@ -139,13 +125,12 @@ final class LabctlCommands {
         for (var group : GROUPS) {
             text.append("%n%s:%n".formatted(group.title()));
             for (var command : group.commands()) {
-                var header =
-                        Objects.requireNonNull(command.getAnnotation(Command.class)).header()[0];
-                var row =
-                        CommandLine.Help.TextTable.forColumnWidths(
-                                help.colorScheme(),
-                                15,
-                                help.commandSpec().usageMessage().width() - 15);
+                var header = Objects.requireNonNull(command.getAnnotation(Command.class))
+                        .header()[0];
+                var row = CommandLine.Help.TextTable.forColumnWidths(
+                        help.colorScheme(),
+                        15,
+                        help.commandSpec().usageMessage().width() - 15);
                 row.addRowValues("  " + name(command), header.replace("%n", ""));
                 text.append(row);
             }
@@ -167,7 +152,9 @@ final class LabctlCommands {
                     .map(it -> List.<Class<?>>of(it, HelpCommand.class))
                     .orElse(ALL);
         }
-        return args.length == 0 ? ALL : standalone(args[0]).map(List::<Class<?>>of).orElse(ALL);
+        return args.length == 0
+                ? ALL
+                : standalone(args[0]).map(List::<Class<?>>of).orElse(ALL);
     }
 
     /** The command of this name, if it works without loading the others. */

@@ -34,9 +34,7 @@ record SeatArguments(CliSession session, List<String> args) {
             }
         }
         var set = session.environment().getOrDefault(Seat.VARIABLE, "");
-        return set.isEmpty()
-                ? new SeatArguments(session, args)
-                : at(session, Seat.VARIABLE + "=", set, args);
+        return set.isEmpty() ? new SeatArguments(session, args) : at(session, Seat.VARIABLE + "=", set, args);
     }
 
     /**
@@ -60,15 +58,10 @@ record SeatArguments(CliSession session, List<String> args) {
         return args.size();
     }
 
-    private static SeatArguments at(
-            CliSession session, String where, String text, List<String> args) {
-        var seat =
-                Seat.parse(text)
-                        .orElseThrow(
-                                () ->
-                                        OptionValues.invalid(
-                                                "%s%s: use a number from 1 to %d"
-                                                        .formatted(where, text, Seat.LAST)));
+    private static SeatArguments at(CliSession session, String where, String text, List<String> args) {
+        var seat = Seat.parse(text)
+                .orElseThrow(() ->
+                        OptionValues.invalid("%s%s: use a number from 1 to %d".formatted(where, text, Seat.LAST)));
         return new SeatArguments(session.on(seat), args);
     }
 
@@ -77,19 +70,17 @@ record SeatArguments(CliSession session, List<String> args) {
         return OptionSpec.builder(FLAG)
                 .paramLabel("N")
                 .type(String.class)
-                .converters(
-                        _ -> {
-                            throw new CommandLine.TypeConversionException("name one seat");
-                        })
+                .converters(_ -> {
+                    throw new CommandLine.TypeConversionException("name one seat");
+                })
                 .description("One of several labs on this machine, 1 to 99; or set LAB_SEAT.")
                 .build();
     }
 
     /** Services that listen on 127.0.0.1 by default move to the seat's own address. */
     static IDefaultValueProvider defaults(Seat seat) {
-        return option ->
-                Optional.ofNullable(option.defaultValue())
-                        .map(it -> it.replace(CliSession.LOCALHOST + ":", seat.host() + ":"))
-                        .orElse(null);
+        return option -> Optional.ofNullable(option.defaultValue())
+                .map(it -> it.replace(CliSession.LOCALHOST + ":", seat.host() + ":"))
+                .orElse(null);
     }
 }

@@ -18,8 +18,8 @@ record TurtledSnapshots(ProgramLocator programLocator) implements SnapshotRunner
     @Override
     public Result run(List<String> args) {
         try {
-            var command =
-                    new ArrayList<>(List.of(programLocator.daemon(Engine.TURTLED).toString()));
+            var command = new ArrayList<>(
+                    List.of(programLocator.daemon(Engine.TURTLED).toString()));
             command.add("snapshot");
             command.addAll(args);
             var output = new LocalShell(TIMEOUT).run(ShellCommand.of(command));

@@ -24,8 +24,9 @@ record UsageErrorHandler(ParameterException failure) {
 
     private String describe(CommandSpec command) {
         return switch (failure) {
-            case UnmatchedArgumentException e when !command.subcommands().isEmpty() ->
-                    unknownCommand(command, e.getUnmatched().getFirst());
+            case UnmatchedArgumentException e
+            when !command.subcommands().isEmpty() ->
+                unknownCommand(command, e.getUnmatched().getFirst());
             case UnmatchedArgumentException e -> unexpected(e);
             case MissingParameterException e when !isValueMissing() -> missing(command, e);
             default -> other(command);
@@ -37,7 +38,8 @@ record UsageErrorHandler(ParameterException failure) {
             return unknownCommand(command, failure.getValue());
         }
         return message().equals("Missing required subcommand")
-                ? "a command is missing: " + String.join(", ", command.subcommands().keySet())
+                ? "a command is missing: "
+                        + String.join(", ", command.subcommands().keySet())
                 : message();
     }
 
@@ -63,7 +65,8 @@ record UsageErrorHandler(ParameterException failure) {
         }
         var suggestion = e.getSuggestions().stream().findFirst();
         return "there is no option %s%s"
-                .formatted(token, suggestion.map("; did you mean %s?"::formatted).orElse(""));
+                .formatted(
+                        token, suggestion.map("; did you mean %s?"::formatted).orElse(""));
     }
 
     /** Whether an option was given without its value. */
@@ -72,10 +75,7 @@ record UsageErrorHandler(ParameterException failure) {
     }
 
     private static String missing(CommandSpec command, MissingParameterException e) {
-        var names =
-                e.getMissing().stream()
-                        .map(UsageErrorHandler::token)
-                        .collect(Collectors.joining(", "));
+        var names = e.getMissing().stream().map(UsageErrorHandler::token).collect(Collectors.joining(", "));
         return names
                 + (e.getMissing().size() == 1 ? " is missing" : " are missing")
                 + example(command).map(", as in `%s`"::formatted).orElse("");

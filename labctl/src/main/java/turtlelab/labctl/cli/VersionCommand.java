@@ -14,7 +14,8 @@ final class VersionCommand implements Runnable {
 
     static final String NAME = "version";
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Override
     public void run() {

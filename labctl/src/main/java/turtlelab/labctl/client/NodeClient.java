@@ -69,13 +69,12 @@ public final class NodeClient {
 
     /** Such as {@code turtled 0.2.0} or {@code etcd 3.5.30}. */
     public NodeResult<String> engineVersion() {
-        return attempt(
-                () -> {
-                    var version = getJson("/version");
-                    return version.has("turtled")
-                            ? "turtled " + version.path("turtled").asText()
-                            : "etcd " + version.path("etcdserver").asText();
-                });
+        return attempt(() -> {
+            var version = getJson("/version");
+            return version.has("turtled")
+                    ? "turtled " + version.path("turtled").asText()
+                    : "etcd " + version.path("etcdserver").asText();
+        });
     }
 
     /** The underlying client, for callers that tell errors apart. */
@@ -98,20 +97,16 @@ public final class NodeClient {
     }
 
     private NodeResult<String> healthError(String query) {
-        return attempt(
-                () -> {
-                    var body = get("/health" + query).body();
-                    return Json.read(body).path("health").asBoolean(false)
-                            ? ""
-                            : "it says it is not healthy: " + body.strip();
-                });
+        return attempt(() -> {
+            var body = get("/health" + query).body();
+            return Json.read(body).path("health").asBoolean(false) ? "" : "it says it is not healthy: " + body.strip();
+        });
     }
 
     /** Succeeds only if the node can serve a linearizable read. */
     public NodeResult<Boolean> health() {
         return switch (healthError()) {
-            case NodeResult.Success<String>(var error) when error.isEmpty() ->
-                    new NodeResult.Success<>(true);
+            case NodeResult.Success<String>(var error) when error.isEmpty() -> new NodeResult.Success<>(true);
             case NodeResult.Success<String>(var error) -> new NodeResult.Failure<>(error);
             case NodeResult.Failure<String>(var why) -> new NodeResult.Failure<>(why);
         };
@@ -119,17 +114,16 @@ public final class NodeClient {
 
     /** Its role, term and indexes; needs no user. */
     public NodeResult<NodeStatus> status() {
-        return attempt(
-                () -> {
-                    try {
-                        return anonymous().status();
-                    } catch (GatewayException e) {
-                        if (!e.isDenied()) {
-                            throw e;
-                        }
-                        return NodeStatus.ofDebugVars(getJson("/debug/vars"));
-                    }
-                });
+        return attempt(() -> {
+            try {
+                return anonymous().status();
+            } catch (GatewayException e) {
+                if (!e.isDenied()) {
+                    throw e;
+                }
+                return NodeStatus.ofDebugVars(getJson("/debug/vars"));
+            }
+        });
     }
 
     /** A login needs a quorum, and the status must be available without one. */
@@ -146,14 +140,11 @@ public final class NodeClient {
             return result;
         }
         // Where v2 is on, it also serves learners and callers without credentials.
-        var v2 =
-                attempt(
-                        () ->
-                                getJson("/v2/members")
-                                        .path("members")
-                                        .valueStream()
-                                        .map(NodeClient::v2Member)
-                                        .toList());
+        var v2 = attempt(() -> getJson("/v2/members")
+                .path("members")
+                .valueStream()
+                .map(NodeClient::v2Member)
+                .toList());
         return v2.toOptional().isPresent() ? v2 : result;
     }
 
@@ -184,11 +175,10 @@ public final class NodeClient {
 
     /** The same for a request without a result. */
     public NodeResult<Boolean> update(Update request) {
-        return call(
-                it -> {
-                    request.send(it);
-                    return true;
-                });
+        return call(it -> {
+            request.send(it);
+            return true;
+        });
     }
 
     private SimpleHttp.Reply get(String path) throws IOException {
@@ -218,13 +208,11 @@ public final class NodeClient {
     /** A failure of one of this client's requests, as a phrase for the user. */
     public String explain(Exception failure) {
         return switch (failure) {
-            case GatewayException e when Login.isTokenError(e.getMessage()) ->
-                    "authentication is on: export ETCDCTL_USER=root:PASSWORD";
-            case GatewayException e ->
-                    "%s answered %d: %s".formatted(url(), e.status(), e.getMessage());
+            case GatewayException e
+            when Login.isTokenError(e.getMessage()) -> "authentication is on: export ETCDCTL_USER=root:PASSWORD";
+            case GatewayException e -> "%s answered %d: %s".formatted(url(), e.status(), e.getMessage());
             case GatewayCluster.UnreachableException e
-                    when e.getCause() instanceof IOException cause ->
-                    describe(cause);
+            when e.getCause() instanceof IOException cause -> describe(cause);
             case IOException e -> describe(e);
             default -> String.valueOf(failure.getMessage());
         };
@@ -234,10 +222,9 @@ public final class NodeClient {
         return switch (failure) {
             case ConnectException _ -> "connection to " + url() + " refused";
             case SocketTimeoutException _ ->
-                    "no answer from %s within %.1f s"
-                            .formatted(url(), gateway.config().timeout().toMillis() / 1000.0);
-            default ->
-                    url() + ": " + TlsErrors.describe(failure).orElse(IoErrors.describe(failure));
+                "no answer from %s within %.1f s"
+                        .formatted(url(), gateway.config().timeout().toMillis() / 1000.0);
+            default -> url() + ": " + TlsErrors.describe(failure).orElse(IoErrors.describe(failure));
         };
     }
 

@@ -29,23 +29,22 @@ public record ComparisonReport(String title, List<Variant> ways) {
 
     /** Renders the timelines one below the other, followed by their summaries. */
     public List<String> lines(int width) {
-        int names = ways.stream().mapToInt(variant -> variant.name().length()).max().orElse(0);
+        int names =
+                ways.stream().mapToInt(variant -> variant.name().length()).max().orElse(0);
         int cells = Math.max(MIN_CELLS, width - names - GAP.length());
-        int writes =
-                ways.stream()
-                        .mapToInt(it -> it.writeTimeline().writesPerCell(cells))
-                        .max()
-                        .orElse(1);
+        int writes = ways.stream()
+                .mapToInt(it -> it.writeTimeline().writesPerCell(cells))
+                .max()
+                .orElse(1);
         var lines = new ArrayList<String>();
         lines.add(title);
         lines.add(scale(writes));
         for (var variant : ways) {
             lines.add("");
-            lines.add(
-                    variant.name()
-                            + " ".repeat(names - variant.name().length())
-                            + GAP
-                            + variant.writeTimeline().render(writes));
+            lines.add(variant.name()
+                    + " ".repeat(names - variant.name().length())
+                    + GAP
+                    + variant.writeTimeline().render(writes));
             lines.add(" ".repeat(names) + GAP + variant.writeTimeline().numbers(writes));
             lines.add(GAP + marks(variant.writeTimeline()));
         }
@@ -78,15 +77,14 @@ public record ComparisonReport(String title, List<Variant> ways) {
 
     /** Renders the report as JSON, with times in milliseconds. */
     public String json() {
-        return Json.write(
-                new ReportJson(title, ways.stream().map(ComparisonReport::describe).toList()));
+        return Json.write(new ReportJson(
+                title, ways.stream().map(ComparisonReport::describe).toList()));
     }
 
     private static VariantJson describe(Variant variant) {
         var writeTimeline = variant.writeTimeline();
         var marks =
-                writeTimeline.marks().stream()
-                        .map(it -> new MarkJson(it.at().toMillis(), it.what()));
+                writeTimeline.marks().stream().map(it -> new MarkJson(it.at().toMillis(), it.what()));
         return new VariantJson(
                 variant.name(),
                 writeTimeline.step().toMillis(),

@@ -16,8 +16,7 @@ import turtlelab.labctl.render.ProgressReporter;
  *
  * @param startDelay delay between adding the member and starting its daemon
  */
-public record MemberAddComparison(
-        Engine engine, String heap, Duration startDelay, ProgressReporter progress) {
+public record MemberAddComparison(Engine engine, String heap, Duration startDelay, ProgressReporter progress) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BEFORE = Duration.ofSeconds(1);
@@ -25,14 +24,11 @@ public record MemberAddComparison(
 
     /** Runs both variants in sequence, each in its own lab. */
     public ComparisonReport run() throws InterruptedException {
-        var variants =
-                List.of(runVariant("voter at once", false), runVariant("learner first", true));
-        return new ComparisonReport(
-                "One node of %s becomes two, in two ways.".formatted(engine), variants);
+        var variants = List.of(runVariant("voter at once", false), runVariant("learner first", true));
+        return new ComparisonReport("One node of %s becomes two, in two ways.".formatted(engine), variants);
     }
 
-    private ComparisonReport.Variant runVariant(String name, boolean learner)
-            throws InterruptedException {
+    private ComparisonReport.Variant runVariant(String name, boolean learner) throws InterruptedException {
         progress.note("%s: %s".formatted(engine, name));
         try (var temporary = TemporaryLab.open(engine, heap, 1)) {
             var lab = temporary.live();
@@ -43,8 +39,7 @@ public record MemberAddComparison(
         }
     }
 
-    private WriteTimeline measure(LiveLab lab, List<NodeSpec> first, boolean learner)
-            throws InterruptedException {
+    private WriteTimeline measure(LiveLab lab, List<NodeSpec> first, boolean learner) throws InterruptedException {
         try (var writeProbe = WriteProbe.begin(lab, first)) {
             lab.time().pause(BEFORE);
             var options = new AddNodeAction.Options(learner, startDelay, TIMEOUT);

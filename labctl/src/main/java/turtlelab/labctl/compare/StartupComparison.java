@@ -22,8 +22,7 @@ import turtlelab.labctl.render.ProgressReporter;
  *
  * @param stagger delay between node starts
  */
-public record StartupComparison(
-        Engine engine, String heap, int nodes, Duration stagger, ProgressReporter progress) {
+public record StartupComparison(Engine engine, String heap, int nodes, Duration stagger, ProgressReporter progress) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration AFTER = Duration.ofMillis(500);
@@ -35,15 +34,12 @@ public record StartupComparison(
     /** Runs both variants in sequence, each in its own lab. */
     public ComparisonReport run() throws InterruptedException {
         var staggered = ComparisonReport.seconds(stagger) + " apart";
-        var variants =
-                List.of(runVariant("all at once", Duration.ZERO), runVariant(staggered, stagger));
+        var variants = List.of(runVariant("all at once", Duration.ZERO), runVariant(staggered, stagger));
         return new ComparisonReport(
-                "%d nodes of %s start for the first time, in two ways.".formatted(nodes, engine),
-                variants);
+                "%d nodes of %s start for the first time, in two ways.".formatted(nodes, engine), variants);
     }
 
-    private ComparisonReport.Variant runVariant(String name, Duration pause)
-            throws InterruptedException {
+    private ComparisonReport.Variant runVariant(String name, Duration pause) throws InterruptedException {
         progress.note("%s: %s".formatted(engine, name));
         try (var temporary = TemporaryLab.open(engine, heap, nodes)) {
             var lab = temporary.live();
@@ -63,8 +59,7 @@ public record StartupComparison(
         InParallel.forEach(turtles, node -> lab.provision(node, bootstrap));
     }
 
-    private WriteTimeline measure(LiveLab lab, List<NodeSpec> turtles, Duration pause)
-            throws InterruptedException {
+    private WriteTimeline measure(LiveLab lab, List<NodeSpec> turtles, Duration pause) throws InterruptedException {
         try (var writeProbe = WriteProbe.begin(lab, turtles)) {
             var leader = new LeaderPoller(lab, writeProbe);
             for (var node : turtles) {
@@ -125,8 +120,7 @@ public record StartupComparison(
             var deadline = Deadline.in(TIMEOUT, lab.time());
             while (!isKnown) {
                 if (deadline.isOver()) {
-                    throw LabException.unhealthy(
-                            "no leader within %d s".formatted(TIMEOUT.toSeconds()));
+                    throw LabException.unhealthy("no leader within %d s".formatted(TIMEOUT.toSeconds()));
                 }
                 poll();
                 lab.time().pause(POLL_INTERVAL);
@@ -134,7 +128,8 @@ public record StartupComparison(
         }
 
         private void poll() throws InterruptedException {
-            if (!isKnown && InParallel.map(lab.lab().nodes(), this::knowsALeader).contains(true)) {
+            if (!isKnown
+                    && InParallel.map(lab.lab().nodes(), this::knowsALeader).contains(true)) {
                 isKnown = true;
                 writeProbe.mark(LEADER_ELECTED);
             }

@@ -34,8 +34,9 @@ final class WriteProbe implements AutoCloseable {
     private WriteProbe(LiveLab lab, List<NodeSpec> nodes) {
         this.time = lab.time();
         this.begin = time.nanos();
-        this.nodes =
-                nodes.stream().map(it -> new NodeClient(lab.endpoint(it), WRITE_TIMEOUT)).toList();
+        this.nodes = nodes.stream()
+                .map(it -> new NodeClient(lab.endpoint(it), WRITE_TIMEOUT))
+                .toList();
 
         this.written = threads.submit(this::write);
     }

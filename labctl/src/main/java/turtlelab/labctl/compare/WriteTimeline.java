@@ -18,8 +18,7 @@ public record WriteTimeline(Duration step, List<Boolean> acknowledged, List<Mark
         acknowledged = List.copyOf(acknowledged);
         marks = List.copyOf(marks);
         if (marks.size() > MAX_MARKS) {
-            throw new IllegalArgumentException(
-                    "%d marks do not fit single-digit labels".formatted(marks.size()));
+            throw new IllegalArgumentException("%d marks do not fit single-digit labels".formatted(marks.size()));
         }
     }
 

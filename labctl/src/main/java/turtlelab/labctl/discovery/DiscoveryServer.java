@@ -48,11 +48,7 @@ public final class DiscoveryServer implements AutoCloseable {
      * @param advertised base URL of new tokens; empty for the listen address
      */
     public static DiscoveryServer open(
-            InetSocketAddress address,
-            String advertised,
-            DiscoveryTokenStore tokens,
-            Faults faults,
-            Clock time) {
+            InetSocketAddress address, String advertised, DiscoveryTokenStore tokens, Faults faults, Clock time) {
         WebListener listener;
         try {
             listener = WebListener.open(address);
@@ -68,20 +64,15 @@ public final class DiscoveryServer implements AutoCloseable {
         }
 
         var host = address.getHostString();
-        var url =
-                advertised.isEmpty()
-                        ? "http://%s:%d"
-                                .formatted(
-                                        host.contains(":") ? "[" + host + "]" : host,
-                                        listener.port())
-                        : advertised.replaceAll("/+$", "");
+        var url = advertised.isEmpty()
+                ? "http://%s:%d".formatted(host.contains(":") ? "[" + host + "]" : host, listener.port())
+                : advertised.replaceAll("/+$", "");
         var routes = new DiscoveryServiceRoutes(tokens, url);
         var number = new AtomicLong();
-        Handler handler =
-                exchange -> {
-                    serve(exchange, routes, faults, number.incrementAndGet(), time);
-                    exchange.skipRemainingHandlers();
-                };
+        Handler handler = exchange -> {
+            serve(exchange, routes, faults, number.incrementAndGet(), time);
+            exchange.skipRemainingHandlers();
+        };
         var server = listener.javalin(IDLE_TIMEOUT, config -> config.routes.before(handler));
         return new DiscoveryServer(server.start(), url);
     }
@@ -91,17 +82,15 @@ public final class DiscoveryServer implements AutoCloseable {
         return url;
     }
 
-    private static void serve(
-            Context exchange, DiscoveryServiceRoutes routes, Faults faults, long number, Clock time)
+    private static void serve(Context exchange, DiscoveryServiceRoutes routes, Faults faults, long number, Clock time)
             throws IOException {
         try {
             if (faults.delay().isPositive()) {
                 time.pause(faults.delay());
             }
-            var answer =
-                    faults.failEvery() > 0 && number % faults.failEvery() == 0
-                            ? DiscoveryServiceRoutes.Response.text(500, "injected failure\n")
-                            : routes.handle(exchange);
+            var answer = faults.failEvery() > 0 && number % faults.failEvery() == 0
+                    ? DiscoveryServiceRoutes.Response.text(500, "injected failure\n")
+                    : routes.handle(exchange);
             exchange.status(answer.status())
                     .contentType(answer.type())
                     .header("X-Etcd-Index", String.valueOf(answer.index()))

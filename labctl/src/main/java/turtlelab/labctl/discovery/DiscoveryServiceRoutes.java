@@ -45,26 +45,16 @@ final class DiscoveryServiceRoutes {
         var query = Optional.ofNullable(exchange.queryString()).orElse("");
         var parameters = form(query);
         return switch (path) {
-            case "/" ->
-                    Response.text(
-                            200,
-                            "A discovery service for new clusters: GET %s/new?size=3%n"
-                                    .formatted(url));
+            case "/" -> Response.text(200, "A discovery service for new clusters: GET %s/new?size=3%n".formatted(url));
             case "/new" -> create(method, parameters);
             case "/health" -> Response.text(200, "OK");
             case "/robots.txt" -> Response.text(200, "User-agent: *\nDisallow: /\n");
             case "/metrics" ->
-                    Response.text(
-                            200,
-                            "# TYPE discovery_tokens gauge\ndiscovery_tokens %d\n"
-                                    .formatted(tokens.count()));
+                Response.text(200, "# TYPE discovery_tokens gauge\ndiscovery_tokens %d\n".formatted(tokens.count()));
             default -> {
                 var matcher = PATH.matcher(path);
                 yield matcher.matches()
-                        ? keys(
-                                new KeyRequest(method, matcher.group(1), matcher.group(2)),
-                                parameters,
-                                exchange)
+                        ? keys(new KeyRequest(method, matcher.group(1), matcher.group(2)), parameters, exchange)
                         : Response.text(404, "404 page not found\n");
             }
         };
@@ -72,7 +62,9 @@ final class DiscoveryServiceRoutes {
 
     /** A request for a token's key; without an id it means all entries. */
     private record KeyRequest(
-            String method, String token, @org.jspecify.annotations.Nullable String id) {
+            String method,
+            String token,
+            @org.jspecify.annotations.Nullable String id) {
         String path() {
             return id == null ? token : token + "/" + id;
         }
@@ -84,8 +76,7 @@ final class DiscoveryServiceRoutes {
         }
         var size = parameters.getOrDefault("size", "");
         if (!size.matches("[+-]?\\d{0,9}") || size.matches("[+-]")) {
-            return Response.text(
-                    400, "strconv.Atoi: parsing \"%s\": invalid syntax\n".formatted(size));
+            return Response.text(400, "strconv.Atoi: parsing \"%s\": invalid syntax\n".formatted(size));
         }
         int members = size.isEmpty() ? DEFAULT_SIZE : Integer.parseInt(size);
         if (members < 1 || members > MAX_CLUSTER_SIZE) {
@@ -103,8 +94,7 @@ final class DiscoveryServiceRoutes {
         return switch (key.method()) {
             case "GET" -> {
                 if (id != null) {
-                    yield json(
-                            key, isSize ? tokens.size(key.token()) : tokens.get(key.token(), id));
+                    yield json(key, isSize ? tokens.size(key.token()) : tokens.get(key.token(), id));
                 }
                 yield json(
                         key,
@@ -112,8 +102,7 @@ final class DiscoveryServiceRoutes {
                                 ? await(key, parameters)
                                 : tokens.list(key.token()));
             }
-            case "PUT" ->
-                    id == null || isSize ? methodNotAllowed() : put(key, id, parameters, exchange);
+            case "PUT" -> id == null || isSize ? methodNotAllowed() : put(key, id, parameters, exchange);
             case "DELETE" -> {
                 if (isSize) {
                     yield methodNotAllowed();
@@ -145,8 +134,7 @@ final class DiscoveryServiceRoutes {
         return tokens.await(key.token(), index == 0 ? tokens.index() + 1 : index, MAX_WAIT);
     }
 
-    private Response put(
-            KeyRequest key, String id, Map<String, String> parameters, Context exchange)
+    private Response put(KeyRequest key, String id, Map<String, String> parameters, Context exchange)
             throws IOException {
         var body = exchange.req().getInputStream().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
@@ -162,23 +150,18 @@ final class DiscoveryServiceRoutes {
         var json = new DiscoveryJson(key.token());
         var index = answer.index();
         return switch (answer) {
-            case DiscoveryTokenStore.Result.Listed listed ->
-                    Response.json(200, json.listed(listed), index);
+            case DiscoveryTokenStore.Result.Listed listed -> Response.json(200, json.listed(listed), index);
             case DiscoveryTokenStore.Result.Size size -> Response.json(200, json.size(size), index);
-            case DiscoveryTokenStore.Result.Found(var node, var _) ->
-                    Response.json(200, json.found(node), index);
+            case DiscoveryTokenStore.Result.Found(var node, var _) -> Response.json(200, json.found(node), index);
             case DiscoveryTokenStore.Result.Changed(var event, var _) -> {
                 boolean isNew = event.action().equals("create") && key.id() != null;
                 yield Response.json(isNew ? 201 : 200, json.changed(event), index);
             }
-            case DiscoveryTokenStore.Result.NotFound _ ->
-                    Response.json(404, json.notFound(key.path(), index), index);
-            case DiscoveryTokenStore.Result.Exists _ ->
-                    Response.json(412, json.exists(key.path(), index), index);
-            case DiscoveryTokenStore.Result.TimedOut _ ->
-                    new Response(200, "application/json", "", index);
+            case DiscoveryTokenStore.Result.NotFound _ -> Response.json(404, json.notFound(key.path(), index), index);
+            case DiscoveryTokenStore.Result.Exists _ -> Response.json(412, json.exists(key.path(), index), index);
+            case DiscoveryTokenStore.Result.TimedOut _ -> new Response(200, "application/json", "", index);
             case DiscoveryTokenStore.Result.Refused(var why, var _) ->
-                    Response.json(400, json.refused(why, index), index);
+                Response.json(400, json.refused(why, index), index);
         };
     }
 

@@ -44,10 +44,9 @@ final class DiscoveryToken {
 
     /** The entries created up to the given time, in creation order. */
     List<Node> nodes(long createdBefore) {
-        return new ArrayList<>(
-                nodes.values().stream()
-                        .filter(node -> node.createdNanos() <= createdBefore)
-                        .toList());
+        return new ArrayList<>(nodes.values().stream()
+                .filter(node -> node.createdNanos() <= createdBefore)
+                .toList());
     }
 
     int count() {
@@ -57,13 +56,12 @@ final class DiscoveryToken {
     /** Writes an entry; an update keeps its position in the order. */
     Event put(String id, String value, long index, long nanos) {
         var previous = node(id);
-        var node =
-                new Node(
-                        id,
-                        value,
-                        previous.map(Node::created).orElse(index),
-                        index,
-                        previous.map(Node::createdNanos).orElse(nanos));
+        var node = new Node(
+                id,
+                value,
+                previous.map(Node::created).orElse(index),
+                index,
+                previous.map(Node::createdNanos).orElse(nanos));
         nodes.put(id, node);
         return append(new Event(previous.isPresent() ? "set" : "create", node, previous));
     }

@@ -98,10 +98,7 @@ public final class DiscoveryTokenStore {
 
     synchronized Result list(String name) {
         var createdBefore = time.nanos() - settings.stale().toNanos();
-        return of(name).<Result>map(
-                        token ->
-                                new Result.Listed(
-                                        token.nodes(createdBefore), token.createdIndex, index))
+        return of(name).<Result>map(token -> new Result.Listed(token.nodes(createdBefore), token.createdIndex, index))
                 .orElseGet(this::notFound);
     }
 
@@ -153,8 +150,7 @@ public final class DiscoveryTokenStore {
     }
 
     /** Waits for the first event at or after the index. */
-    synchronized Result await(String name, long fromIndex, Duration timeout)
-            throws InterruptedException {
+    synchronized Result await(String name, long fromIndex, Duration timeout) throws InterruptedException {
         var end = time.nanos() + timeout.toNanos();
         while (true) {
             var token = of(name).orElse(null);
@@ -188,6 +184,7 @@ public final class DiscoveryTokenStore {
 
     private void removeExpired() {
         var now = time.nanos();
-        tokens.values().removeIf(token -> now - token.createdNanos > settings.ttl().toNanos());
+        tokens.values()
+                .removeIf(token -> now - token.createdNanos > settings.ttl().toNanos());
     }
 }

@@ -57,8 +57,7 @@ public final class DnsCluster {
      * @param oneByOne provoke a split bootstrap: start each node before the next is published
      * @param rollback remove what was created if a step fails
      */
-    public record Plan(
-            Duration dnsTimeout, Duration startTimeout, boolean oneByOne, boolean rollback) {}
+    public record Plan(Duration dnsTimeout, Duration startTimeout, boolean oneByOne, boolean rollback) {}
 
     public DnsCluster(LiveLab lab, DnsProvider provider, Domain domain, ProgressReporter progress) {
         this.lab = lab;
@@ -109,15 +108,12 @@ public final class DnsCluster {
         var observers = new ArrayList<DnsReadinessCheck.Observer>();
         for (var node : nodes) {
             var address = Optional.of(lab.driver().location(node).address());
-            observers.add(
-                    new DnsReadinessCheck.Observer(node.name(), domain.resolvers().from(address)));
+            observers.add(new DnsReadinessCheck.Observer(
+                    node.name(), domain.resolvers().from(address)));
         }
         var pause = Duration.ofSeconds(Math.min(5, domain.ttlSeconds()));
         new DnsReadinessCheck(domain.name(), nodes.size(), lab.time())
-                .run(
-                        observers,
-                        new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause),
-                        progress::note);
+                .run(observers, new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause), progress::note);
         progress.note("every node's resolver sees all %d of them".formatted(nodes.size()));
         new StartAction(lab, progress, plan.startTimeout()).run(nodes);
     }
@@ -144,8 +140,7 @@ public final class DnsCluster {
     private void awaitReachable(NodeSpec node, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
         while (new ClusterProbe(lab)
-                .probeHealth(List.of(node)).reports().stream()
-                        .anyMatch(it -> it.health() == NodeHealth.UNREACHABLE)) {
+                .probeHealth(List.of(node)).reports().stream().anyMatch(it -> it.health() == NodeHealth.UNREACHABLE)) {
             if (deadline.isOver()) {
                 progress.note("%s does not respond: see `labctl logs`".formatted(node.name()));
                 return;
@@ -170,7 +165,8 @@ public final class DnsCluster {
         settings.put("ETCD_DISCOVERY_SRV", domain.name());
         settings.put(
                 "ETCD_INITIAL_ADVERTISE_PEER_URLS",
-                "http://%s.%s:%d".formatted(node.name(), domain.name(), lab.lab().ports().peer()));
+                "http://%s.%s:%d"
+                        .formatted(node.name(), domain.name(), lab.lab().ports().peer()));
         if (lab.lab().engine() == Engine.TURTLED) {
             settings.putAll(turtledSettings(expected));
         }

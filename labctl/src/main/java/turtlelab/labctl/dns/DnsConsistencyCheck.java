@@ -39,14 +39,13 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
         var clusters = new TreeMap<String, List<PeerReport>>();
         for (var reported : InParallel.map(servers, this::queryPeer)) {
             if (reported.failure().isEmpty()) {
-                clusters.computeIfAbsent(reported.cluster(), _ -> new ArrayList<>()).add(reported);
+                clusters.computeIfAbsent(reported.cluster(), _ -> new ArrayList<>())
+                        .add(reported);
             } else {
-                findings.add(
-                        new Finding(
-                                true,
-                                "%s does not respond (%s)"
-                                        .formatted(reported.url(), reported.failure()),
-                                "start it, or `labctl dns rm` its records"));
+                findings.add(new Finding(
+                        true,
+                        "%s does not respond (%s)".formatted(reported.url(), reported.failure()),
+                        "start it, or `labctl dns rm` its records"));
             }
         }
         if (clusters.size() > 1) {
@@ -59,8 +58,7 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
 
     private Finding split(TreeMap<String, List<PeerReport>> clusters) {
         var parts = new ArrayList<String>();
-        clusters.forEach(
-                (id, members) -> parts.add(id + " at " + String.join(", ", urls(members))));
+        clusters.forEach((id, members) -> parts.add(id + " at " + String.join(", ", urls(members))));
         return new Finding(
                 true,
                 "split bootstrap: %d cluster IDs behind one domain %s: %s"
@@ -81,29 +79,20 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
         servers.forEach(url -> records.add(normalize(url)));
         for (var member : members) {
             if (!records.contains(member)) {
-                findings.add(
-                        new Finding(
-                                true,
-                                "the member %s has no record".formatted(member),
-                                "labctl dns sync"));
+                findings.add(new Finding(true, "the member %s has no record".formatted(member), "labctl dns sync"));
             }
         }
         for (var record : records) {
             if (!members.contains(record) && !members.isEmpty()) {
-                findings.add(
-                        new Finding(
-                                true,
-                                "the record of %s is stale: no member is there".formatted(record),
-                                "labctl dns sync"));
+                findings.add(new Finding(
+                        true, "the record of %s is stale: no member is there".formatted(record), "labctl dns sync"));
             }
         }
         if (findings.isEmpty()) {
-            findings.add(
-                    new Finding(
-                            false,
-                            "%s leads to one cluster with %d members, all in DNS"
-                                    .formatted(domain, members.size()),
-                            ""));
+            findings.add(new Finding(
+                    false,
+                    "%s leads to one cluster with %d members, all in DNS".formatted(domain, members.size()),
+                    ""));
         }
         return findings;
     }
@@ -123,8 +112,7 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
         try {
             var port = new PeerPortClient(resolved(url), timeout);
             var peerUrls = new HashSet<String>();
-            port.members()
-                    .ifPresent(all -> all.forEach(member -> peerUrls.addAll(member.peerUrls())));
+            port.members().ifPresent(all -> all.forEach(member -> peerUrls.addAll(member.peerUrls())));
             return new PeerReport(url, port.clusterId(), peerUrls, "");
         } catch (IOException e) {
             return new PeerReport(url, "", Set.of(), IoErrors.describe(e));

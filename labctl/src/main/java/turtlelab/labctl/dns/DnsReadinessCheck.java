@@ -51,8 +51,7 @@ public final class DnsReadinessCheck {
      * @param listener receives what is missing, whenever that changes
      * @throws LabException on timeout, listing what is still missing
      */
-    public void run(List<Observer> observers, Polling polling, Consumer<String> listener)
-            throws InterruptedException {
+    public void run(List<Observer> observers, Polling polling, Consumer<String> listener) throws InterruptedException {
         var deadline = Deadline.in(polling.timeout(), time);
         var last = List.<String>of();
         while (true) {
@@ -65,11 +64,8 @@ public final class DnsReadinessCheck {
                 last = missing;
             }
             if (deadline.isOver()) {
-                throw LabException.unavailable(
-                        "DNS is not ready after %d s:%n  %s"
-                                .formatted(
-                                        polling.timeout().toSeconds(),
-                                        String.join(System.lineSeparator() + "  ", missing)));
+                throw LabException.unavailable("DNS is not ready after %d s:%n  %s"
+                        .formatted(polling.timeout().toSeconds(), String.join(System.lineSeparator() + "  ", missing)));
             }
             time.pause(polling.interval());
         }
@@ -84,11 +80,9 @@ public final class DnsReadinessCheck {
     private record Problem(boolean seen, String text, String detail) {
         String of(List<String> names) {
             var subject = subject(names);
-            var line =
-                    seen
-                            ? "%s %s %s"
-                                    .formatted(subject, names.size() == 1 ? "sees" : "see", text)
-                            : subject + ": " + text;
+            var line = seen
+                    ? "%s %s %s".formatted(subject, names.size() == 1 ? "sees" : "see", text)
+                    : subject + ": " + text;
             return line.length() + detail.length() <= WIDTH ? line + detail : line;
         }
 
@@ -99,9 +93,7 @@ public final class DnsReadinessCheck {
 
         /** Abbreviates long generated node names. */
         private static String abbreviate(String name) {
-            return name.length() <= 2 * SHORT_NAME_LENGTH
-                    ? name
-                    : name.substring(0, SHORT_NAME_LENGTH) + "…";
+            return name.length() <= 2 * SHORT_NAME_LENGTH ? name : name.substring(0, SHORT_NAME_LENGTH) + "…";
         }
     }
 
@@ -110,10 +102,13 @@ public final class DnsReadinessCheck {
         var names = new LinkedHashMap<Problem, List<String>>();
         for (int i = 0; i < observers.size(); i++) {
             for (var problem : problems.get(i)) {
-                names.computeIfAbsent(problem, _ -> new ArrayList<>()).add(observers.get(i).name());
+                names.computeIfAbsent(problem, _ -> new ArrayList<>())
+                        .add(observers.get(i).name());
             }
         }
-        return names.entrySet().stream().map(it -> it.getKey().of(it.getValue())).toList();
+        return names.entrySet().stream()
+                .map(it -> it.getKey().of(it.getValue()))
+                .toList();
     }
 
     /** What this observer does not see yet. */
@@ -138,9 +133,7 @@ public final class DnsReadinessCheck {
     }
 
     private Problem wrongCount(String service, List<SrvTarget> targets) {
-        var what =
-                "%d of %d targets of _%s._tcp.%s"
-                        .formatted(targets.size(), expected, service, domain);
+        var what = "%d of %d targets of _%s._tcp.%s".formatted(targets.size(), expected, service, domain);
         if (targets.size() > expected) {
             return new Problem(true, what + TOO_MANY, "");
         }

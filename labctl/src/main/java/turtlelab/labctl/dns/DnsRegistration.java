@@ -72,21 +72,17 @@ public record DnsRegistration(String domain, String server) {
     public void unpublish(LiveLab lab, ProgressReporter progress) {
         try {
             if (server.equals("system")) {
-                throw new IllegalArgumentException(
-                        "this machine's resolver does not accept updates");
+                throw new IllegalArgumentException("this machine's resolver does not accept updates");
             }
             var zone = NodeRecords.name(domain);
-            var provider =
-                    new Rfc2136Provider(DnsJavaResolver.server(server), zone, Optional.empty());
+            var provider = new Rfc2136Provider(DnsJavaResolver.server(server), zone, Optional.empty());
             for (var node : lab.lab().nodes()) {
                 provider.remove(records(lab, node));
                 progress.stage(node.name(), "unpublished");
             }
         } catch (LabException | IllegalArgumentException e) {
             progress.note(String.valueOf(e.getMessage()));
-            progress.note(
-                    "records may be left in DNS: `labctl dns-cluster destroy%s` removes them"
-                            .formatted(flags()));
+            progress.note("records may be left in DNS: `labctl dns-cluster destroy%s` removes them".formatted(flags()));
         }
     }
 

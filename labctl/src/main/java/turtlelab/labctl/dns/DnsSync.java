@@ -32,14 +32,11 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
     public Changes compare(List<RemoteMember> members) {
         var present = provider.records();
         var wanted = new ArrayList<Record>();
-        members.stream()
-                .filter(RemoteMember::started)
-                .forEach(it -> wanted.addAll(records(it, present)));
+        members.stream().filter(RemoteMember::started).forEach(it -> wanted.addAll(records(it, present)));
         var added = wanted.stream().filter(it -> !present.contains(it)).toList();
-        var removed =
-                present.stream()
-                        .filter(it -> isOfCluster(it, present) && !wanted.contains(it))
-                        .toList();
+        var removed = present.stream()
+                .filter(it -> isOfCluster(it, present) && !wanted.contains(it))
+                .toList();
         return new Changes(added, removed);
     }
 
@@ -48,8 +45,10 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
         if (!changes.added().isEmpty()) {
             provider.add(changes.added());
         }
-        var services = changes.removed().stream().filter(SRVRecord.class::isInstance).toList();
-        var hosts = changes.removed().stream().filter(it -> !services.contains(it)).toList();
+        var services =
+                changes.removed().stream().filter(SRVRecord.class::isInstance).toList();
+        var hosts =
+                changes.removed().stream().filter(it -> !services.contains(it)).toList();
         if (!services.isEmpty()) {
             provider.remove(services);
         }
@@ -72,12 +71,7 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
         return records.stream().distinct().toList();
     }
 
-    private void add(
-            List<Record> records,
-            String service,
-            RemoteMember member,
-            URI url,
-            List<Record> present) {
+    private void add(List<Record> records, String service, RemoteMember member, URI url, List<Record> present) {
         var host = UrlAuthority.of(url).host().replaceAll("[\\[\\]]", "");
         boolean isNamed = host.endsWith("." + domain);
         var name = NodeRecords.name(isNamed ? host : member.name() + "." + domain);
@@ -89,8 +83,8 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
             records.add(new AAAARecord(name, DClass.IN, ttlSeconds, literal(host)));
         }
         var at = NodeRecords.name(service + "." + domain);
-        records.add(
-                new SRVRecord(at, DClass.IN, ttlSeconds, 0, 0, UrlAuthority.of(url).port(), name));
+        records.add(new SRVRecord(
+                at, DClass.IN, ttlSeconds, 0, 0, UrlAuthority.of(url).port(), name));
     }
 
     private static java.net.InetAddress literal(String host) {

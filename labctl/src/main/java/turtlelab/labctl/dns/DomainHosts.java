@@ -21,7 +21,11 @@ public record DomainHosts(String domain, List<Record> records) {
 
     /** The host names, relative to the domain. */
     public List<String> names() {
-        return services().map(SRVRecord::getTarget).distinct().map(this::withoutDomain).toList();
+        return services()
+                .map(SRVRecord::getTarget)
+                .distinct()
+                .map(this::withoutDomain)
+                .toList();
     }
 
     /** The hosts that listen on none of their SRV ports. */
@@ -49,9 +53,7 @@ public record DomainHosts(String domain, List<Record> records) {
 
     private String withoutDomain(Name host) {
         var text = host.toString(true);
-        return text.endsWith("." + domain)
-                ? text.substring(0, text.length() - domain.length() - 1)
-                : text;
+        return text.endsWith("." + domain) ? text.substring(0, text.length() - domain.length() - 1) : text;
     }
 
     private boolean isReachable(String name) {

@@ -67,16 +67,12 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
                     ? new AAAARecord(host(node), DClass.IN, ttlSeconds, parsed)
                     : new ARecord(host(node), DClass.IN, ttlSeconds, parsed);
         } catch (IllegalArgumentException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
-                    "'%s' is not an IP address".formatted(address),
-                    e);
+            throw new LabException(LabException.Kind.CONFIGURATION, "'%s' is not an IP address".formatted(address), e);
         }
     }
 
     private Record service(String service, String node, int port) {
-        return new SRVRecord(
-                name(service + "." + domain), DClass.IN, ttlSeconds, 0, 0, port, host(node));
+        return new SRVRecord(name(service + "." + domain), DClass.IN, ttlSeconds, 0, 0, port, host(node));
     }
 
     /** The node's fully qualified name. */

@@ -35,8 +35,7 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
                         ? "%s has a running cluster: take it down, or choose another --domain"
                                 .formatted(registration.domain())
                         : "%s has records of nodes that are gone (%d).%nRemove them: `labctl %s`"
-                                .formatted(
-                                        registration.domain(), gone.size(), removalCommand(gone)));
+                                .formatted(registration.domain(), gone.size(), removalCommand(gone)));
     }
 
     /** Empty if the name server accepts updates but refuses zone transfers. */
@@ -49,10 +48,9 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
     }
 
     private String removalCommand(List<String> gone) {
-        var command =
-                gone.stream().allMatch(StaleRecords::isGenerated)
-                        ? "dns-cluster destroy"
-                        : "dns rm " + String.join(" ", gone);
+        var command = gone.stream().allMatch(StaleRecords::isGenerated)
+                ? "dns-cluster destroy"
+                : "dns rm " + String.join(" ", gone);
         return command + registration.flags();
     }
 
@@ -63,7 +61,8 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
      */
     public List<String> clear() {
         var hosts = new DomainHosts(registration.domain(), provider.records());
-        var gone = hosts.unreachable().stream().filter(StaleRecords::isGenerated).toList();
+        var gone =
+                hosts.unreachable().stream().filter(StaleRecords::isGenerated).toList();
         gone.forEach(name -> provider.remove(hosts.of(name)));
         return gone;
     }

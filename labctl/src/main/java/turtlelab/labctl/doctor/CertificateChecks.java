@@ -16,29 +16,18 @@ record CertificateChecks(LiveLab lab) {
             return List.of();
         }
         var all = new LabCertificates(lab).inspect();
-        var found =
-                all.stream()
-                        .filter(
-                                it ->
-                                        !it.defect().isEmpty()
-                                                || it.daysLeft() <= EXPIRY_WARNING_DAYS)
-                        .map(CertificateChecks::finding)
-                        .toList();
-        return found.isEmpty()
-                ? List.of(Diagnostic.ok("all %d certificates are valid".formatted(all.size())))
-                : found;
+        var found = all.stream()
+                .filter(it -> !it.defect().isEmpty() || it.daysLeft() <= EXPIRY_WARNING_DAYS)
+                .map(CertificateChecks::finding)
+                .toList();
+        return found.isEmpty() ? List.of(Diagnostic.ok("all %d certificates are valid".formatted(all.size()))) : found;
     }
 
     private static Diagnostic finding(CertStatus it) {
         var name = it.subject().name();
-        var fix =
-                it.subject().equals(LabCa.SELF)
-                        ? "labctl down, then labctl up --tls"
-                        : "labctl certs renew " + name;
+        var fix = it.subject().equals(LabCa.SELF) ? "labctl down, then labctl up --tls" : "labctl certs renew " + name;
         if (it.defect().isEmpty()) {
-            return Diagnostic.note(
-                    "the certificate %s expires within %d days".formatted(name, it.daysLeft()),
-                    fix);
+            return Diagnostic.note("the certificate %s expires within %d days".formatted(name, it.daysLeft()), fix);
         }
         var what = "the certificate %s is %s".formatted(name, it.defect());
         boolean isIntended =

@@ -15,20 +15,17 @@ import java.util.stream.Stream;
 record CpuInfo(Set<String> flags) {
 
     /** The x86-64 psABI's level 3, as far as Linux shows it ({@code abm} is LZCNT's name there). */
-    private static final Set<String> LEVEL_3 =
-            Set.of("avx", "avx2", "bmi1", "bmi2", "f16c", "fma", "movbe", "abm");
+    private static final Set<String> LEVEL_3 = Set.of("avx", "avx2", "bmi1", "bmi2", "f16c", "fma", "movbe", "abm");
 
-    private static final Set<String> LEVEL_2 =
-            Set.of("cx16", "lahf_lm", "popcnt", "pni", "sse4_1", "sse4_2", "ssse3");
+    private static final Set<String> LEVEL_2 = Set.of("cx16", "lahf_lm", "popcnt", "pni", "sse4_1", "sse4_2", "ssse3");
 
     static CpuInfo read(Path cpuinfo) {
         try (var lines = Files.lines(cpuinfo)) {
-            return new CpuInfo(
-                    lines.filter(line -> line.startsWith("flags"))
-                            .limit(1)
-                            .flatMap(line -> Stream.of(line.replaceFirst(".*:", "").split(" ", -1)))
-                            .filter(flag -> !flag.isEmpty())
-                            .collect(Collectors.toSet()));
+            return new CpuInfo(lines.filter(line -> line.startsWith("flags"))
+                    .limit(1)
+                    .flatMap(line -> Stream.of(line.replaceFirst(".*:", "").split(" ", -1)))
+                    .filter(flag -> !flag.isEmpty())
+                    .collect(Collectors.toSet()));
         } catch (IOException _) { // not Linux
             return new CpuInfo(Set.of());
         }

@@ -31,8 +31,6 @@ public record Doctor(LiveLab lab, Map<String, String> environment) {
     /** A finding as text, with its fix on a second line. */
     public static String format(Diagnostic finding) {
         var line = "%-8s %s".formatted(finding.level(), finding.what());
-        return finding.fix().isEmpty()
-                ? line
-                : "%s%n         fix: %s".formatted(line, finding.fix());
+        return finding.fix().isEmpty() ? line : "%s%n         fix: %s".formatted(line, finding.fix());
     }
 }

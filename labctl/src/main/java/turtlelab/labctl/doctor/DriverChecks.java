@@ -18,15 +18,9 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
             return List.of();
         }
         var findings = new ArrayList<Diagnostic>();
-        findings.add(
-                Drivers.unmetRequirement(driver, environment)
-                        .map(lacking -> split(driver, lacking))
-                        .orElseGet(
-                                () ->
-                                        Diagnostic.ok(
-                                                "driver "
-                                                        + driver
-                                                        + ": its programs are installed")));
+        findings.add(Drivers.unmetRequirement(driver, environment)
+                .map(lacking -> split(driver, lacking))
+                .orElseGet(() -> Diagnostic.ok("driver " + driver + ": its programs are installed")));
         if (!driver.equals(VagrantDriver.NAME) // VmChecks knows the provider's own interfaces
                 && lab.folder().recorded().isEmpty()
                 && !lab.driver().hasExternalNodes()) {
@@ -41,8 +35,7 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
         return colon < 0
                 ? Diagnostic.problem("driver %s: %s".formatted(driver, lacking), "--driver local")
                 : Diagnostic.problem(
-                        "driver %s: %s".formatted(driver, lacking.substring(0, colon)),
-                        lacking.substring(colon + 2));
+                        "driver %s: %s".formatted(driver, lacking.substring(0, colon)), lacking.substring(colon + 2));
     }
 
     private Diagnostic network() {
@@ -53,12 +46,9 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                 .filter(it -> it.address().startsWith(prefix))
                 .findFirst()
                 .map(HostAddress::link)
-                .map(
-                        link ->
-                                Diagnostic.problem(
-                                        "%s: already in use by interface %s".formatted(what, link),
-                                        "take down the lab that has it, or choose other vm"
-                                                + " addresses in lab.yaml"))
+                .map(link -> Diagnostic.problem(
+                        "%s: already in use by interface %s".formatted(what, link),
+                        "take down the lab that has it, or choose other vm" + " addresses in lab.yaml"))
                 .orElseGet(() -> Diagnostic.ok(what + " is free"));
     }
 }

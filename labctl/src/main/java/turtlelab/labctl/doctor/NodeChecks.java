@@ -21,14 +21,16 @@ record NodeChecks(LiveLab lab) {
     List<Diagnostic> findings() {
         var nodes = lab.lab().nodes();
         var addressCheck = new AddressCheck(lab);
-        var idle = nodes.stream().filter(addressCheck::usesLoopback).filter(this::isIdle).toList();
+        var idle = nodes.stream()
+                .filter(addressCheck::usesLoopback)
+                .filter(this::isIdle)
+                .toList();
         var findings = new ArrayList<>(addressCheck.findings(idle));
         findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
         if (lab.folder().recorded().isPresent()) {
             var status = probe();
             status.reports().stream().map(NodeChecks::health).forEach(findings::add);
-            status.split()
-                    .ifPresent(it -> findings.add(Diagnostic.problem(it.cause(), it.repair())));
+            status.split().ifPresent(it -> findings.add(Diagnostic.problem(it.cause(), it.repair())));
         } else {
             findings.add(Diagnostic.note("no lab exists", "labctl up"));
         }
@@ -56,15 +58,14 @@ record NodeChecks(LiveLab lab) {
         }
         return switch (report.health()) {
             case HEALTHY -> Diagnostic.ok(what);
-            case STOPPED ->
-                    Diagnostic.note(what, "labctl start %s, or labctl up".formatted(node.name()));
+            case STOPPED -> Diagnostic.note(what, "labctl start %s, or labctl up".formatted(node.name()));
             case PAUSED -> Diagnostic.note(what, "labctl resume " + node.name());
             case UNPROVISIONED -> Diagnostic.note(what, "labctl up");
             case CORRUPT, REMOVED -> Diagnostic.problem(what, "labctl replace " + node.name());
             case UNHEALTHY, UNREACHABLE ->
-                    Diagnostic.problem(
-                            what + ", " + report.reason(),
-                            "look at `labctl status` and `labctl logs %s`".formatted(node.name()));
+                Diagnostic.problem(
+                        what + ", " + report.reason(),
+                        "look at `labctl status` and `labctl logs %s`".formatted(node.name()));
         };
     }
 }

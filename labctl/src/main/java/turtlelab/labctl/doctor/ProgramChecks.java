@@ -16,20 +16,15 @@ record ProgramChecks(LiveLab lab) {
     private Diagnostic daemon() {
         var engine = lab.lab().engine();
         try {
-            var chosen =
-                    lab.lab().nodes().stream()
-                            .flatMap(it -> lab.engine().etcd(it).stream())
-                            .distinct()
-                            .map(it -> "%s (%s)".formatted(it.path(), it.version()))
-                            .collect(Collectors.joining(", "));
-            return Diagnostic.ok(
-                    "engine %s: %s"
-                            .formatted(
-                                    engine,
-                                    chosen.isEmpty() ? lab.programs().daemon(engine) : chosen));
+            var chosen = lab.lab().nodes().stream()
+                    .flatMap(it -> lab.engine().etcd(it).stream())
+                    .distinct()
+                    .map(it -> "%s (%s)".formatted(it.path(), it.version()))
+                    .collect(Collectors.joining(", "));
+            return Diagnostic.ok("engine %s: %s"
+                    .formatted(engine, chosen.isEmpty() ? lab.programs().daemon(engine) : chosen));
         } catch (LabException e) {
-            return Diagnostic.problem(
-                    "engine %s cannot run".formatted(engine), String.valueOf(e.getMessage()));
+            return Diagnostic.problem("engine %s cannot run".formatted(engine), String.valueOf(e.getMessage()));
         }
     }
 
@@ -37,21 +32,14 @@ record ProgramChecks(LiveLab lab) {
         return lab.programs()
                 .onPath("etcd")
                 .map(path -> Diagnostic.ok("etcd for comparison: " + path))
-                .orElseGet(
-                        () ->
-                                Diagnostic.note(
-                                        "no etcd to compare with (--engine etcd)",
-                                        "apt install etcd-server"));
+                .orElseGet(() -> Diagnostic.note("no etcd to compare with (--engine etcd)", "apt install etcd-server"));
     }
 
     private Diagnostic etcdctl() {
         return lab.programs()
                 .onPath("etcdctl")
                 .map(path -> Diagnostic.ok("etcdctl: " + path))
-                .orElseGet(
-                        () ->
-                                Diagnostic.note(
-                                        "upstream etcdctl is not installed",
-                                        "use labctl ctl, or apt install etcd-client"));
+                .orElseGet(() -> Diagnostic.note(
+                        "upstream etcdctl is not installed", "use labctl ctl, or apt install etcd-client"));
     }
 }

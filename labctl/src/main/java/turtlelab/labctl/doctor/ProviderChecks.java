@@ -33,11 +33,9 @@ record ProviderChecks(String provider, Map<String, String> environment, Path roo
             case VagrantBox.VIRTUALBOX -> checkVirtualBox();
             case VagrantBox.LIBVIRT -> checkLibvirt();
             case "hyperv", "docker" ->
-                    List.of(
-                            Diagnostic.problem(
-                                    "provider %s: it creates no machines on a private network"
-                                            .formatted(provider),
-                                    "VAGRANT_DEFAULT_PROVIDER=virtualbox, or --driver local"));
+                List.of(Diagnostic.problem(
+                        "provider %s: it creates no machines on a private network".formatted(provider),
+                        "VAGRANT_DEFAULT_PROVIDER=virtualbox, or --driver local"));
             default -> List.of(Diagnostic.note("provider %s: untested".formatted(provider), ""));
         };
     }
@@ -49,20 +47,17 @@ record ProviderChecks(String provider, Map<String, String> environment, Path roo
 
     private List<Diagnostic> checkVirtualBox() {
         if (!has("VBoxManage")) {
-            return List.of(
-                    Diagnostic.problem(
-                            "provider: VirtualBox (VBoxManage) is not installed",
-                            "install it, or unset VAGRANT_DEFAULT_PROVIDER"));
+            return List.of(Diagnostic.problem(
+                    "provider: VirtualBox (VBoxManage) is not installed",
+                    "install it, or unset VAGRANT_DEFAULT_PROVIDER"));
         }
         var findings = new ArrayList<>(List.of(Diagnostic.ok("provider: VirtualBox")));
         queryVersion("VBoxManage").flatMap(this::checkVagrantKnows).ifPresent(findings::add);
         for (var module : List.of("kvm_intel", "kvm_amd")) {
             if (Files.exists(root.resolve("sys/module").resolve(module))) {
-                findings.add(
-                        Diagnostic.note(
-                                "%s is loaded, which can keep VirtualBox from starting a machine"
-                                        .formatted(module),
-                                "if so: sudo modprobe -r " + module));
+                findings.add(Diagnostic.note(
+                        "%s is loaded, which can keep VirtualBox from starting a machine".formatted(module),
+                        "if so: sudo modprobe -r " + module));
             }
         }
         return findings;
@@ -73,8 +68,7 @@ record ProviderChecks(String provider, Map<String, String> environment, Path roo
         var series = virtualBox.substring(0, virtualBox.lastIndexOf('.'));
         var needed = VAGRANT_FOR_VIRTUALBOX.get(series);
         if (needed != null && isOlder("vagrant", needed)) {
-            return Optional.of(
-                    Diagnostic.problem(what, "install Vagrant %s or newer".formatted(needed)));
+            return Optional.of(Diagnostic.problem(what, "install Vagrant %s or newer".formatted(needed)));
         }
         if (!isBefore(virtualBox, "7.3.0") && isOlder("vagrant", "2.4.10")) {
             return Optional.of(Diagnostic.problem(what, "install VirtualBox 7.2"));
@@ -84,15 +78,11 @@ record ProviderChecks(String provider, Map<String, String> environment, Path roo
 
     private List<Diagnostic> checkLibvirt() {
         if (!has("virsh")) {
-            return List.of(
-                    Diagnostic.problem(
-                            "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is"
-                                    + " installed",
-                            "install VirtualBox, or apt install vagrant-libvirt"
-                                    + " libvirt-daemon-system"));
+            return List.of(Diagnostic.problem(
+                    "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is" + " installed",
+                    "install VirtualBox, or apt install vagrant-libvirt" + " libvirt-daemon-system"));
         }
-        var found =
-                Diagnostic.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)");
+        var found = Diagnostic.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)");
         var user = environment.getOrDefault("USER", "root");
         if (user.equals("root") || !isOutsideLibvirtGroup(user)) {
             return List.of(found);
@@ -123,7 +113,8 @@ record ProviderChecks(String provider, Map<String, String> environment, Path roo
             return Optional.empty();
         }
         var command = ShellCommand.of(HostTools.find(environment, program), "--version");
-        var found = VERSION.matcher(new LocalShell(Duration.ofSeconds(30)).run(command).out());
+        var found = VERSION.matcher(
+                new LocalShell(Duration.ofSeconds(30)).run(command).out());
         return found.find() ? Optional.of(found.group(1)) : Optional.empty();
     }
 

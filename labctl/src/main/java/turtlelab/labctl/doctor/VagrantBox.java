@@ -38,8 +38,7 @@ record VagrantBox(String name, Source source) {
             Pattern.compile("centos/[78]|generic/.*|bento/centos-[78].*|.*centos[-/]?stream-?8.*");
 
     private static final Pattern CENTOS = Pattern.compile("centos/stream(9|10)");
-    private static final Pattern WITH_URL =
-            Pattern.compile("almalinux/(9|10|10-x86_64_v2)|.*://.*");
+    private static final Pattern WITH_URL = Pattern.compile("almalinux/(9|10|10-x86_64_v2)|.*://.*");
 
     /** Precedence: {@code LAB_BOX}, then the Packer image, then lab.yaml. */
     static VagrantBox of(LiveLab lab, Map<String, String> variables, String provider, boolean arm) {
@@ -48,8 +47,7 @@ record VagrantBox(String name, Source source) {
             return named(chosen, provider, arm);
         }
         var baked = lab.folder().path().resolveSibling("packer/output/metadata.json");
-        var image =
-                Files.exists(baked) ? packerImage(baked, provider) : Optional.<VagrantBox>empty();
+        var image = Files.exists(baked) ? packerImage(baked, provider) : Optional.<VagrantBox>empty();
         if (image.isPresent()) {
             return image.get();
         }
@@ -64,8 +62,7 @@ record VagrantBox(String name, Source source) {
     private static VagrantBox named(String name, String provider, boolean arm) {
         var centos = CENTOS.matcher(name);
         if (!centos.matches()) {
-            return new VagrantBox(
-                    name, WITH_URL.matcher(name).matches() ? Source.URL : Source.REGISTRY);
+            return new VagrantBox(name, WITH_URL.matcher(name).matches() ? Source.URL : Source.REGISTRY);
         }
         return !arm && (provider.equals(LIBVIRT) || provider.equals(VIRTUALBOX))
                 ? new VagrantBox(name, Source.URL)
@@ -80,10 +77,7 @@ record VagrantBox(String name, Source source) {
                     .valueStream()
                     .filter(it -> it.findValuesAsText("name").contains(provider))
                     .reduce((_, later) -> later)
-                    .map(
-                            it ->
-                                    new VagrantBox(
-                                            it.path("description").asText(release), Source.PACKER));
+                    .map(it -> new VagrantBox(it.path("description").asText(release), Source.PACKER));
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,

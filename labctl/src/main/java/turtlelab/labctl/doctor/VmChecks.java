@@ -26,12 +26,7 @@ import turtlelab.labctl.render.SizeFormat;
  * @param host the host's addresses
  * @param arm whether the host's CPU is arm64
  */
-record VmChecks(
-        LiveLab lab,
-        Map<String, String> environment,
-        Path root,
-        List<HostAddress> host,
-        boolean arm) {
+record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<HostAddress> host, boolean arm) {
 
     private static final long MIB = 1024 * 1024;
     private static final String DEFAULT_MEMORY = "1024";
@@ -60,10 +55,8 @@ record VmChecks(
 
     /** The provider that Vagrant will use. */
     private String chosenProvider() {
-        var preferred =
-                environment.getOrDefault(
-                        "VAGRANT_DEFAULT_PROVIDER",
-                        has("VBoxManage") ? VagrantBox.VIRTUALBOX : VagrantBox.LIBVIRT);
+        var preferred = environment.getOrDefault(
+                "VAGRANT_DEFAULT_PROVIDER", has("VBoxManage") ? VagrantBox.VIRTUALBOX : VagrantBox.LIBVIRT);
         return machines().provider().orElse(preferred);
     }
 
@@ -92,8 +85,7 @@ record VmChecks(
             return chosenProvider().equals(VagrantBox.LIBVIRT)
                     ? Diagnostic.note("machines are emulated (LAB_ACCELERATION=none): slow", "")
                     : Diagnostic.problem(
-                            "LAB_ACCELERATION=none: %s cannot emulate machines"
-                                    .formatted(chosenProvider()),
+                            "LAB_ACCELERATION=none: %s cannot emulate machines".formatted(chosenProvider()),
                             "VAGRANT_DEFAULT_PROVIDER=libvirt");
         }
         if (!cpu.isKnown()) {
@@ -103,9 +95,7 @@ record VmChecks(
                 ? Diagnostic.ok("the CPU supports hardware virtualization")
                 : Diagnostic.problem(
                         "the CPU lacks hardware virtualization (neither vmx nor svm)"
-                                + (Files.exists(root.resolve("dev/kvm"))
-                                        ? ", though there is a /dev/kvm"
-                                        : ""),
+                                + (Files.exists(root.resolve("dev/kvm")) ? ", though there is a /dev/kvm" : ""),
                         "switch it on in the firmware; or LAB_ACCELERATION=none with libvirt, which"
                                 + " is slow; or --driver local");
     }
@@ -118,16 +108,13 @@ record VmChecks(
         long needed = lab.lab().nodes().size() * Long.parseLong(requested) * MIB;
         var free = available();
         if (free.isEmpty()) {
-            return Diagnostic.note(
-                    "machines need %s of memory".formatted(SizeFormat.of(needed)), "");
+            return Diagnostic.note("machines need %s of memory".formatted(SizeFormat.of(needed)), "");
         }
-        var what =
-                "memory: machines need %s, %s available"
-                        .formatted(SizeFormat.of(needed), SizeFormat.of(free.getAsLong()));
+        var what = "memory: machines need %s, %s available"
+                .formatted(SizeFormat.of(needed), SizeFormat.of(free.getAsLong()));
         return free.getAsLong() >= needed
                 ? Diagnostic.ok(what)
-                : Diagnostic.problem(
-                        what, "close other programs, create fewer machines, or LAB_MEMORY=768");
+                : Diagnostic.problem(what, "close other programs, create fewer machines, or LAB_MEMORY=768");
     }
 
     private OptionalLong available() {
@@ -166,9 +153,9 @@ record VmChecks(
             case URL -> Diagnostic.ok(what + "; `vagrant up` installs the programs");
             case FALLBACK -> Diagnostic.ok(what + ", since CentOS has none for this host");
             case REGISTRY ->
-                    Diagnostic.note(
-                            what + " has no URL, and the public registry closes at the end of 2026",
-                            "unless `vagrant box list` shows it: box: { url: URL } in lab.yaml");
+                Diagnostic.note(
+                        what + " has no URL, and the public registry closes at the end of 2026",
+                        "unless `vagrant box list` shows it: box: { url: URL } in lab.yaml");
         };
     }
 
@@ -178,23 +165,23 @@ record VmChecks(
                 || !providerChecks().isOlder("VBoxManage", "7.1.0")) {
             return Optional.empty();
         }
-        return Optional.of(
-                Diagnostic.note(
-                        "box %s may not boot on VirtualBox before 7.1".formatted(box.name()),
-                        "if so: install VirtualBox 7.1.12 or newer, or LAB_BOX=centos/stream9"));
+        return Optional.of(Diagnostic.note(
+                "box %s may not boot on VirtualBox before 7.1".formatted(box.name()),
+                "if so: install VirtualBox 7.1.12 or newer, or LAB_BOX=centos/stream9"));
     }
 
     /** Empty for a machine that is down, which the checks of the nodes report. */
     private Optional<Diagnostic> faultTools(NodeSpec node) {
         var probe = "command -v nft && command -v tc && modprobe --dry-run sch_netem";
         try {
-            return lab.driver().shell(node).run(ShellCommand.of("/bin/sh", "-c", probe)).succeeded()
+            return lab.driver()
+                            .shell(node)
+                            .run(ShellCommand.of("/bin/sh", "-c", probe))
+                            .succeeded()
                     ? Optional.empty()
-                    : Optional.of(
-                            Diagnostic.note(
-                                    node.name()
-                                            + " lacks nft, tc or netem, which network faults need",
-                                    "vagrant provision " + node.name()));
+                    : Optional.of(Diagnostic.note(
+                            node.name() + " lacks nft, tc or netem, which network faults need",
+                            "vagrant provision " + node.name()));
         } catch (MachineLostException _) {
             return Optional.empty();
         }
@@ -206,11 +193,9 @@ record VmChecks(
             return Optional.empty();
         }
         return providerChecks().isOlder(QEMU, "7.2.0")
-                ? Optional.of(
-                        Diagnostic.problem(
-                                "box %s needs x86-64-v3, which this QEMU cannot emulate"
-                                        .formatted(box.name()),
-                                "install QEMU 7.2 or newer, or LAB_BOX=centos/stream9"))
+                ? Optional.of(Diagnostic.problem(
+                        "box %s needs x86-64-v3, which this QEMU cannot emulate".formatted(box.name()),
+                        "install QEMU 7.2 or newer, or LAB_BOX=centos/stream9"))
                 : Optional.empty();
     }
 
@@ -219,12 +204,8 @@ record VmChecks(
         if (!cpu.isKnown() || cpu.level() >= needed) {
             return Optional.empty();
         }
-        return Optional.of(
-                Diagnostic.problem(
-                        "box %s needs an x86-64-v%d CPU, this one supports v%d"
-                                .formatted(box, needed, cpu.level()),
-                        cpu.level() == 2
-                                ? "LAB_BOX=centos/stream9"
-                                : "another machine, or --driver local"));
+        return Optional.of(Diagnostic.problem(
+                "box %s needs an x86-64-v%d CPU, this one supports v%d".formatted(box, needed, cpu.level()),
+                cpu.level() == 2 ? "LAB_BOX=centos/stream9" : "another machine, or --driver local"));
     }
 }

@@ -29,9 +29,7 @@ record VmNetworkChecks(String provider, String address, Path root) {
         var what = "VirtualBox: the network of %s is unreachable from this host".formatted(address);
         return List.of(
                 overlap,
-                Diagnostic.note(
-                        what + "; client ports are forwarded",
-                        "LAB_NET=192.168.56 creates a reachable one"));
+                Diagnostic.note(what + "; client ports are forwarded", "LAB_NET=192.168.56 creates a reachable one"));
     }
 
     private String prefix() {
@@ -39,7 +37,8 @@ record VmNetworkChecks(String provider, String address, Path root) {
     }
 
     private boolean isJoinedByHost() {
-        return !provider.equals(VagrantBox.VIRTUALBOX) || HOST_ONLY.matcher(address).matches();
+        return !provider.equals(VagrantBox.VIRTUALBOX)
+                || HOST_ONLY.matcher(address).matches();
     }
 
     private Diagnostic checkOverlap(List<HostAddress> host) {
@@ -49,9 +48,7 @@ record VmNetworkChecks(String provider, String address, Path root) {
                 var what = "%s: already in use by interface %s".formatted(network, other.link());
                 var free = prefix().equals("192.168.56.") ? "192.168.57" : "192.168.56";
                 var fix = "choose another for a new lab: LAB_NET=" + free;
-                return isJoinedByHost()
-                        ? Diagnostic.problem(what, fix)
-                        : Diagnostic.note(what, fix);
+                return isJoinedByHost() ? Diagnostic.problem(what, fix) : Diagnostic.note(what, fix);
             }
         }
         return Diagnostic.ok(network + " is free");
@@ -67,7 +64,9 @@ record VmNetworkChecks(String provider, String address, Path root) {
     private Diagnostic checkAllowed(Path file) {
         var what = "VirtualBox: host-only network of " + address;
         try (var lines = Files.lines(file)) {
-            var ranges = lines.map(String::strip).filter(line -> line.startsWith("*")).toList();
+            var ranges = lines.map(String::strip)
+                    .filter(line -> line.startsWith("*"))
+                    .toList();
             boolean covers = ranges.stream().anyMatch(line -> CidrRange.anyContains(line, address));
             return covers
                     ? Diagnostic.ok(what)

@@ -74,17 +74,15 @@ public record ClientEndpoints(LiveLab lab) {
      */
     public String open(String client) throws InterruptedException {
         if (!isValidName(client)) {
-            throw LabException.invalid(
-                    ("'%s' cannot name a client: use lower-case letters, digits"
-                                    + " and dashes, and no name of a node, role or option")
-                            .formatted(client));
+            throw LabException.invalid(("'%s' cannot name a client: use lower-case letters, digits"
+                            + " and dashes, and no name of a node, role or option")
+                    .formatted(client));
         }
         var own = new LinkedHashMap<NodeSpec, InetSocketAddress>();
         try (var _ = FaultLock.acquire(lab)) {
             if (!names().contains(client) && names().size() >= MAX_CLIENTS) {
                 throw LabException.refused(
-                        "a lab has at most %d named clients: use one of them"
-                                .formatted(MAX_CLIENTS));
+                        "a lab has at most %d named clients: use one of them".formatted(MAX_CLIENTS));
             }
             var all = new ArrayList<>(all());
             for (var node : lab.lab().nodes()) {
@@ -113,19 +111,11 @@ public record ClientEndpoints(LiveLab lab) {
                 return it.port();
             }
         }
-        int port =
-                ThreadLocalRandom.current()
-                        .ints(PORTS, FIRST_PORT, FIRST_PORT + PORTS)
-                        .filter(
-                                it ->
-                                        all.stream().noneMatch(other -> other.port() == it)
-                                                && isFree(address(node, it)))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        LabException.unavailable(
-                                                "no port is free for a client: see `labctl"
-                                                        + " doctor`"));
+        int port = ThreadLocalRandom.current()
+                .ints(PORTS, FIRST_PORT, FIRST_PORT + PORTS)
+                .filter(it -> all.stream().noneMatch(other -> other.port() == it) && isFree(address(node, it)))
+                .findFirst()
+                .orElseThrow(() -> LabException.unavailable("no port is free for a client: see `labctl" + " doctor`"));
         all.add(new Endpoint(client, node.name(), port));
         return port;
     }
@@ -134,11 +124,9 @@ public record ClientEndpoints(LiveLab lab) {
         var deadline = Deadline.in(lab.driver().requestTimeout().multipliedBy(15), lab.time());
         for (var it : own.entrySet()) {
             if (!deadline.await(
-                    Duration.ofMillis(20),
-                    () -> listens(it.getValue()) || !listens(upstream(it.getKey())))) {
-                throw LabException.unavailable(
-                        "the lab's fault daemon does not open the client's endpoints: see "
-                                + lab.faultDaemon().log());
+                    Duration.ofMillis(20), () -> listens(it.getValue()) || !listens(upstream(it.getKey())))) {
+                throw LabException.unavailable("the lab's fault daemon does not open the client's endpoints: see "
+                        + lab.faultDaemon().log());
             }
         }
     }

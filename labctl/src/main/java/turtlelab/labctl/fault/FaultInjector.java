@@ -63,8 +63,7 @@ public final class FaultInjector {
         return add(spec, true, Fault::hide);
     }
 
-    private Fault add(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier)
-            throws InterruptedException {
+    private Fault add(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier) throws InterruptedException {
         new SupportedFaults(lab).require(spec);
         try (var _ = FaultLock.acquire(lab)) {
             end(it -> it.isDueAt(FaultStore.now()) || processes.isUndone(it));
@@ -159,10 +158,7 @@ public final class FaultInjector {
                 throw new LabException(
                         cause.kind(),
                         "fault %d (%s) is not healed: %s%n`labctl fault heal --all` tries again."
-                                .formatted(
-                                        result.fault().id(),
-                                        result.fault().words(),
-                                        cause.getMessage()),
+                                .formatted(result.fault().id(), result.fault().words(), cause.getMessage()),
                         cause);
             }
         }
@@ -177,30 +173,24 @@ public final class FaultInjector {
         var ended = listed.stream().filter(which.or(Fault::hasHealError)).toList();
         // Replacing a node that the user has repaired would wipe it again.
         var open = ended.stream().filter(it -> !isRepaired(it)).toList();
-        awaitDaemon(
-                store.change(
-                        all ->
-                                all.filter(it -> open.contains(it) || !ended.contains(it))
-                                        .map(it -> open.contains(it) ? it.expired() : it)));
+        awaitDaemon(store.change(all -> all.filter(it -> open.contains(it) || !ended.contains(it))
+                .map(it -> open.contains(it) ? it.expired() : it)));
         var failures = processes.undo(open, store.effective());
-        var results =
-                ended.stream()
-                        .map(it -> new HealResult(it, Optional.ofNullable(failures.get(it))))
-                        .toList();
+        var results = ended.stream()
+                .map(it -> new HealResult(it, Optional.ofNullable(failures.get(it))))
+                .toList();
         store.change(all -> all.flatMap(it -> afterHealing(it, results).stream()));
         return results;
     }
 
     private boolean isRepaired(Fault fault) {
-        return (fault.hasHealError() || fault.kind().effect() == FaultKind.Effect.DAMAGE)
-                && processes.isUndone(fault);
+        return (fault.hasHealError() || fault.kind().effect() == FaultKind.Effect.DAMAGE) && processes.isUndone(fault);
     }
 
     private static Optional<Fault> afterHealing(Fault fault, List<HealResult> results) {
         for (var result : results) {
             if (result.fault().id() == fault.id()) {
-                return result.failure()
-                        .map(it -> fault.withHealError(String.valueOf(it.getMessage())));
+                return result.failure().map(it -> fault.withHealError(String.valueOf(it.getMessage())));
             }
         }
         return Optional.of(fault);

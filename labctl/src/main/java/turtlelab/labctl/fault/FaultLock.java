@@ -20,12 +20,9 @@ final class FaultLock {
         try {
             var file = Files.createDirectories(lab.faultDaemon().path()).resolve("turn");
             return LockFile.tryAcquire(file, TIMEOUT, lab.time())
-                    .orElseThrow(
-                            () ->
-                                    new LabException(
-                                            LabException.Kind.RACE,
-                                            "another labctl has held the fault lock for ten"
-                                                    + " minutes: stop it and retry"));
+                    .orElseThrow(() -> new LabException(
+                            LabException.Kind.RACE,
+                            "another labctl has held the fault lock for ten" + " minutes: stop it and retry"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

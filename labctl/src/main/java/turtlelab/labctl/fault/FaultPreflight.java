@@ -47,11 +47,10 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                 name -> membership.map(it -> it.isVoter(lab.lab().node(name))).orElse(true);
         return new TargetResolver(
                 names.filter(member.or(named::contains))
-                        .sorted(
-                                Comparator.comparing((String it) -> !it.equals(leader))
-                                        .thenComparing(it -> !voter.test(it))
-                                        .thenComparing(it -> !running.contains(it))
-                                        .thenComparing(affected::contains))
+                        .sorted(Comparator.comparing((String it) -> !it.equals(leader))
+                                .thenComparing(it -> !voter.test(it))
+                                .thenComparing(it -> !running.contains(it))
+                                .thenComparing(affected::contains))
                         .toList(),
                 clients);
     }
@@ -61,8 +60,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         var status = new ClusterProbe(lab).probeRoles();
         while (status.leader().isEmpty()) {
             if (running(status).isEmpty() || deadline.isOver()) {
-                throw LabException.unhealthy(
-                        "there is no leader: name the nodes, or see `labctl status`");
+                throw LabException.unhealthy("there is no leader: name the nodes, or see `labctl status`");
             }
             lab.time().pause(Duration.ofMillis(100));
             status = new ClusterProbe(lab).probeRoles();
@@ -80,18 +78,19 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         var nodes = running(status).stream().map(lab.lab()::node).toList();
         var membership = probe.fetchMembership(status);
         var running = membership.map(it -> it.runningVoters(nodes)).orElse(running(status));
-        int voters = membership.map(it -> it.voters().size()).orElse(lab.lab().nodes().size());
+        int voters = membership
+                .map(it -> it.voters().size())
+                .orElse(lab.lab().nodes().size());
         int quorum = Voters.quorum(voters);
-        int left =
-                new EffectiveFaults(
-                                Stream.concat(active.faults().stream(), Stream.of(fault)).toList(),
-                                active.now())
-                        .largestGroup(running);
+        int left = new EffectiveFaults(
+                        Stream.concat(active.faults().stream(), Stream.of(fault))
+                                .toList(),
+                        active.now())
+                .largestGroup(running);
         boolean damages = fault.kind().effect() == FaultKind.Effect.DAMAGE;
         if (left < quorum && (damages || active.largestGroup(running) >= quorum)) {
             throw new QuorumAtRiskException(
-                    ("%s would break the quorum: %d of %d voters would stay connected, and writes"
-                                    + " need %d.%s")
+                    ("%s would break the quorum: %d of %d voters would stay connected, and writes" + " need %d.%s")
                             .formatted(
                                     fault.words(),
                                     left,

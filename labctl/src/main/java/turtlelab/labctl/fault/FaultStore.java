@@ -91,9 +91,7 @@ public final class FaultStore {
 
     private static <T> Optional<T> load(Path from, Class<T> type) {
         try {
-            return Files.exists(from)
-                    ? Optional.of(JSON.readValue(Files.readAllBytes(from), type))
-                    : Optional.empty();
+            return Files.exists(from) ? Optional.of(JSON.readValue(Files.readAllBytes(from), type)) : Optional.empty();
         } catch (JsonProcessingException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,

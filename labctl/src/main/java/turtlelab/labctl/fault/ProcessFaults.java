@@ -39,7 +39,9 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     }
 
     private List<NodeSpec> nodesOf(Fault fault) {
-        return lab.lab().nodes().stream().filter(it -> fault.nodes().contains(it.name())).toList();
+        return lab.lab().nodes().stream()
+                .filter(it -> fault.nodes().contains(it.name()))
+                .toList();
     }
 
     /**
@@ -47,15 +49,16 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
      *
      * @return the faults that are not healed, each with the reason
      */
-    Map<Fault, LabException> undo(List<Fault> ended, EffectiveFaults rest)
-            throws InterruptedException {
+    Map<Fault, LabException> undo(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
         var failures = new HashMap<Fault, LabException>();
         try {
             resumeOrRestart(ended, rest);
         } catch (LabException e) {
             record(
                     e,
-                    ended.stream().filter(it -> stops(it.kind()) && !damages(it.kind())).toList(),
+                    ended.stream()
+                            .filter(it -> stops(it.kind()) && !damages(it.kind()))
+                            .toList(),
                     failures);
         }
         var damage = ended.stream().filter(it -> damages(it.kind())).toList();
@@ -67,16 +70,14 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         return failures;
     }
 
-    private static void record(
-            LabException failure, List<Fault> faults, Map<Fault, LabException> failures) {
+    private static void record(LabException failure, List<Fault> faults, Map<Fault, LabException> failures) {
         if (Thread.currentThread().isInterrupted()) {
             throw failure; // they stay due, and the next caller continues
         }
         faults.forEach(it -> failures.put(it, failure));
     }
 
-    private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest)
-            throws InterruptedException {
+    private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
         for (var node : releasedNodes(ended, rest, it -> it.effect() == FaultKind.Effect.SUSPEND)) {
             new PauseFault(lab, node).heal();
         }
@@ -100,8 +101,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
             for (var other : rest.faults()) {
                 if (other.touches(node.name()) && (stops(other.kind()) || rest.cutsLinks(other))) {
                     throw LabException.refused(
-                            "%s will be replaced when fault %d is healed"
-                                    .formatted(node.name(), other.id()));
+                            "%s will be replaced when fault %d is healed".formatted(node.name(), other.id()));
                 }
             }
         }
@@ -139,15 +139,15 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         return kind.effect() == FaultKind.Effect.DAMAGE;
     }
 
-    private List<NodeSpec> releasedNodes(
-            List<Fault> ended, EffectiveFaults rest, Predicate<FaultKind> kinds) {
+    private List<NodeSpec> releasedNodes(List<Fault> ended, EffectiveFaults rest, Predicate<FaultKind> kinds) {
         var held = rest.nodes(kinds);
-        var names =
-                ended.stream()
-                        .filter(it -> kinds.test(it.kind()))
-                        .flatMap(it -> it.nodes().stream())
-                        .filter(it -> !held.contains(it))
-                        .toList();
-        return lab.lab().nodes().stream().filter(it -> names.contains(it.name())).toList();
+        var names = ended.stream()
+                .filter(it -> kinds.test(it.kind()))
+                .flatMap(it -> it.nodes().stream())
+                .filter(it -> !held.contains(it))
+                .toList();
+        return lab.lab().nodes().stream()
+                .filter(it -> names.contains(it.name()))
+                .toList();
     }
 }

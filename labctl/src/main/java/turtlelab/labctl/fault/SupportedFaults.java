@@ -28,34 +28,23 @@ public record SupportedFaults(LiveLab lab) {
             return Optional.empty(); // their relays are on this host, with any driver
         }
         if (!supports(kind)) {
-            return Optional.of(
-                    "%s is not possible with %s on the driver %s; it works with %s"
-                            .formatted(
-                                    spec.spelling(),
-                                    lab.lab().engine(),
-                                    lab.lab().driver(),
-                                    kind.requirement().where()));
+            return Optional.of("%s is not possible with %s on the driver %s; it works with %s"
+                    .formatted(
+                            spec.spelling(),
+                            lab.lab().engine(),
+                            lab.lab().driver(),
+                            kind.requirement().where()));
         }
-        boolean byRelay =
-                kind.effect() == FaultKind.Effect.RELAY
-                        ? has(DriverCapability.RELAY)
-                        : kind.isLinkFault() && !hasFirewall();
+        boolean byRelay = kind.effect() == FaultKind.Effect.RELAY
+                ? has(DriverCapability.RELAY)
+                : kind.isLinkFault() && !hasFirewall();
         var needed = spec.affectsClients() ? RelayMode.ALL : RelayMode.PEERS;
         return lab.lab().nodes().stream()
-                .filter(
-                        node ->
-                                byRelay
-                                        && lab.faultDaemon().relayModeOf(node).compareTo(needed)
-                                                < 0)
+                .filter(node -> byRelay && lab.faultDaemon().relayModeOf(node).compareTo(needed) < 0)
                 .findFirst()
-                .map(
-                        node ->
-                                ("the %s of %s do not come through the relay; they do"
-                                                + " after `labctl up --relay %s && labctl restart`")
-                                        .formatted(
-                                                spec.affectsClients() ? "clients" : "peers",
-                                                node.name(),
-                                                needed));
+                .map(node -> ("the %s of %s do not come through the relay; they do"
+                                + " after `labctl up --relay %s && labctl restart`")
+                        .formatted(spec.affectsClients() ? "clients" : "peers", node.name(), needed));
     }
 
     /**
@@ -71,8 +60,7 @@ public record SupportedFaults(LiveLab lab) {
 
     private TargetResolver resolver() {
         return new TargetResolver(
-                lab.lab().nodes().stream().map(NodeSpec::name).toList(),
-                new ClientEndpoints(lab).names());
+                lab.lab().nodes().stream().map(NodeSpec::name).toList(), new ClientEndpoints(lab).names());
     }
 
     private boolean has(DriverCapability capability) {

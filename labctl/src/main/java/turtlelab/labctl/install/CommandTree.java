@@ -12,11 +12,7 @@ import java.util.stream.Stream;
  * @param takesNodes whether it takes node names
  */
 public record CommandTree(
-        List<String> words,
-        String help,
-        List<Option> options,
-        List<CommandTree> subcommands,
-        boolean takesNodes) {
+        List<String> words, String help, List<Option> options, List<CommandTree> subcommands, boolean takesNodes) {
 
     /**
      * An option.

@@ -12,11 +12,10 @@ final class FishCompletion {
     private FishCompletion() {}
 
     static String script(CommandTree labctl) {
-        var lines =
-                labctl.all().stream()
-                        .flatMap(FishCompletion::lines)
-                        .map(it -> "complete -c labctl " + it + "\n")
-                        .collect(Collectors.joining());
+        var lines = labctl.all().stream()
+                .flatMap(FishCompletion::lines)
+                .map(it -> "complete -c labctl " + it + "\n")
+                .collect(Collectors.joining());
         return ScriptTemplate.read("labctl.fish").with("LINES", lines).text();
     }
 
@@ -40,10 +39,7 @@ final class FishCompletion {
     private static String option(Option option) {
         var name = option.name();
         var form = name.startsWith("--") ? "-l " : name.length() == 2 ? "-s " : "-o ";
-        var values =
-                option.values().isEmpty()
-                        ? " -r -F"
-                        : " -x -a " + quoted(String.join(" ", option.values()));
+        var values = option.values().isEmpty() ? " -r -F" : " -x -a " + quoted(String.join(" ", option.values()));
         return form
                 + name.replaceFirst("^--?", "")
                 + (option.takesValue() ? values : "")

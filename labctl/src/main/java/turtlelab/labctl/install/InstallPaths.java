@@ -25,8 +25,7 @@ public record InstallPaths(Path programs, Path bash, Path zsh, Path fish) {
     static InstallPaths ofUser(Map<String, String> environment) {
         var home = environment.getOrDefault("HOME", "");
         if (home.isEmpty()) {
-            throw LabException.invalid(
-                    "HOME is not set: set it to the home directory to install into");
+            throw LabException.invalid("HOME is not set: set it to the home directory to install into");
         }
         var share = folder(environment, "XDG_DATA_HOME", Path.of(home, ".local/share"));
         var config = folder(environment, "XDG_CONFIG_HOME", Path.of(home, ".config"));

@@ -75,19 +75,16 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
         if (exists(paths.labctl()) && !isOurLink()) {
             throw conflict(paths.labctl());
         }
-        var other = paths.completions().filter(it -> exists(it) && !isOurScript(it)).findFirst();
+        var other =
+                paths.completions().filter(it -> exists(it) && !isOurScript(it)).findFirst();
         if (other.isPresent()) {
             throw conflict(other.get());
         }
     }
 
     private static LabException conflict(Path path) {
-        var what =
-                Files.isSymbolicLink(path)
-                        ? "points to " + target(path)
-                        : "was not installed by labctl";
-        return LabException.refused(
-                "%s %s, and is left unchanged: move it away, then retry".formatted(path, what));
+        var what = Files.isSymbolicLink(path) ? "points to " + target(path) : "was not installed by labctl";
+        return LabException.refused("%s %s, and is left unchanged: move it away, then retry".formatted(path, what));
     }
 
     private List<Path> present() {
@@ -121,8 +118,7 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
 
     private static boolean isOurScript(Path path) {
         try {
-            return Files.isRegularFile(path)
-                    && new String(Files.readAllBytes(path), UTF_8).contains(MARK);
+            return Files.isRegularFile(path) && new String(Files.readAllBytes(path), UTF_8).contains(MARK);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

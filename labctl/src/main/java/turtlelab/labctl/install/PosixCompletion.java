@@ -30,8 +30,7 @@ final class PosixCompletion {
     /** One case for the command, and one for each of its options that takes a value. */
     private static Stream<String> cases(CommandTree command) {
         var key = command.words().isEmpty() ? "" : " " + command.path();
-        var subcommands =
-                command.subcommands().stream().map(it -> it.words().getLast() + ":" + it.help());
+        var subcommands = command.subcommands().stream().map(it -> it.words().getLast() + ":" + it.help());
         var options = command.options().stream().map(it -> it.name() + ":" + it.help());
         var own = branch(key, Stream.concat(subcommands, options), command.takesNodes());
         return Stream.concat(
@@ -42,11 +41,8 @@ final class PosixCompletion {
     }
 
     private static String branch(String key, Stream<String> lines, boolean takesNodes) {
-        var words =
-                lines.map(ScriptTemplate::quoted)
-                        .collect(Collectors.joining(" \\\n                "));
+        var words = lines.map(ScriptTemplate::quoted).collect(Collectors.joining(" \\\n                "));
         var print = words.isEmpty() ? "" : "\n            printf '%s\\n' " + words;
-        return "        %s)%s%s ;;\n"
-                .formatted(quoted(key), print, takesNodes ? "\n            _labctl_nodes" : "");
+        return "        %s)%s%s ;;\n".formatted(quoted(key), print, takesNodes ? "\n            _labctl_nodes" : "");
     }
 }

@@ -10,8 +10,7 @@ import java.util.Map;
 /** The steps that the user must still take for the shell to find the installed files. */
 public record ShellSetupHints(InstallPaths paths, Map<String, String> environment) {
 
-    private static final Path BASH_COMPLETION =
-            Path.of("/usr/share/bash-completion/bash_completion");
+    private static final Path BASH_COMPLETION = Path.of("/usr/share/bash-completion/bash_completion");
 
     /** The commands to type, each below its reason; empty if nothing is needed. */
     public List<String> lines() {

@@ -31,12 +31,13 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
      * @throws LabException when one of the files exists already, or a program is missing
      */
     public void write(Path folder) throws InterruptedException {
-        var files = Stream.concat(COPIED.stream(), Stream.of(BUNDLE)).map(folder::resolve).toList();
+        var files = Stream.concat(COPIED.stream(), Stream.of(BUNDLE))
+                .map(folder::resolve)
+                .toList();
         for (var file : files) {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw LabException.refused(
-                        "there is a %s already: move it away, or use an empty folder"
-                                .formatted(file));
+                        "there is a %s already: move it away, or use an empty folder".formatted(file));
             }
         }
         try {
@@ -62,24 +63,18 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
 
     /** Bundles the installed programs, and returns the folder of their Vagrantfile. */
     private Path pack(Path folder) {
-        var labctl =
-                ProgramLocator.installation()
-                        .filter(it -> Files.isDirectory(it.resolveSibling("turtled/share")))
-                        .orElseThrow(
-                                () ->
-                                        LabException.invalid(
-                                                "the machines need turtled: install or unpack the"
-                                                        + " same release of it beside labctl"));
+        var labctl = ProgramLocator.installation()
+                .filter(it -> Files.isDirectory(it.resolveSibling("turtled/share")))
+                .orElseThrow(() -> LabException.invalid(
+                        "the machines need turtled: install or unpack the" + " same release of it beside labctl"));
         progress.accept("packing turtled and labctl for the machines");
         var bundle = folder.resolve(BUNDLE).toAbsolutePath().toString();
-        SHELL.expect(
-                ShellCommand.of("tar", "-czf", bundle, "turtled", "labctl")
-                        .in(labctl.resolveSibling("")));
+        SHELL.expect(ShellCommand.of("tar", "-czf", bundle, "turtled", "labctl").in(labctl.resolveSibling("")));
         return labctl.resolve("share");
     }
 
     private static void copy(Path from, Path folder) {
-        SHELL.expect(
-                ShellCommand.of("cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
+        SHELL.expect(ShellCommand.of(
+                "cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
     }
 }

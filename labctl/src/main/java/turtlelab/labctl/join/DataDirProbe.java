@@ -11,8 +11,7 @@ public record DataDirProbe(Path path) {
     /** Whether no node has ever started there; a lock file or lost+found does not count. */
     public boolean isFresh() {
         var member = path.resolve("member");
-        return Stream.of("wal", "snap", "identity", "state.mv")
-                .noneMatch(name -> Files.exists(member.resolve(name)));
+        return Stream.of("wal", "snap", "identity", "state.mv").noneMatch(name -> Files.exists(member.resolve(name)));
     }
 
     /** The member ID, if readable: turtled stores it in a file, etcd does not. */

@@ -18,19 +18,17 @@ public enum JoinOutputFormat {
     FLAGS,
     JSON;
 
-    private static final List<String> VARIABLES =
-            List.of(
-                    "initial-cluster",
-                    "initial-cluster-state",
-                    "initial-advertise-peer-urls",
-                    "discovery",
-                    "discovery-srv",
-                    "discovery-srv-name",
-                    "name",
-                    "data-dir");
+    private static final List<String> VARIABLES = List.of(
+            "initial-cluster",
+            "initial-cluster-state",
+            "initial-advertise-peer-urls",
+            "discovery",
+            "discovery-srv",
+            "discovery-srv-name",
+            "name",
+            "data-dir");
 
-    private static final String DROPIN_HEADER =
-            """
+    private static final String DROPIN_HEADER = """
             [Unit]
             After=elastic-etcd.service
             Requires=elastic-etcd.service
@@ -62,17 +60,17 @@ public enum JoinOutputFormat {
         var values = settings.byFlag();
         return switch (this) {
             case ENV ->
-                    variables(values)
-                            .map(it -> (exported ? "export " : "") + it.name() + "=" + shell(it))
-                            .collect(Collectors.joining("\n", "", "\n"));
+                variables(values)
+                        .map(it -> (exported ? "export " : "") + it.name() + "=" + shell(it))
+                        .collect(Collectors.joining("\n", "", "\n"));
             case DROPIN ->
-                    variables(values)
-                            .map(it -> "Environment=\"" + it.name() + "=" + systemd(it) + "\"")
-                            .collect(Collectors.joining("\n", DROPIN_HEADER, "\n"));
+                variables(values)
+                        .map(it -> "Environment=\"" + it.name() + "=" + systemd(it) + "\"")
+                        .collect(Collectors.joining("\n", DROPIN_HEADER, "\n"));
             case FLAGS ->
-                    values.entrySet().stream()
-                            .map(it -> "-" + it.getKey() + "=" + it.getValue())
-                            .collect(Collectors.joining(" ", "", "\n"));
+                values.entrySet().stream()
+                        .map(it -> "-" + it.getKey() + "=" + it.getValue())
+                        .collect(Collectors.joining(" ", "", "\n"));
             case JSON -> json(values);
         };
     }
@@ -82,11 +80,8 @@ public enum JoinOutputFormat {
     private static java.util.stream.Stream<Variable> variables(Map<String, String> values) {
         return VARIABLES.stream()
                 .filter(values::containsKey)
-                .map(
-                        flag ->
-                                new Variable(
-                                        "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'),
-                                        values.getOrDefault(flag, "")));
+                .map(flag -> new Variable(
+                        "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'), values.getOrDefault(flag, "")));
     }
 
     private static String shell(Variable variable) {

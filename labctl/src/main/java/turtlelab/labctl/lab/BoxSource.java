@@ -30,7 +30,8 @@ public record BoxSource(@JsonValue JsonNode written) {
 
     private static boolean isDownload(JsonNode box) {
         boolean hasChecksum = box.path("sha256").asText().matches("\\p{XDigit}{64}");
-        boolean hasName = box.path("name").isTextual() && !box.path("name").asText().isEmpty();
+        boolean hasName =
+                box.path("name").isTextual() && !box.path("name").asText().isEmpty();
         int validKeys = 1 + (hasChecksum ? 1 : 0) + (hasName ? 1 : 0);
         return box.path("url").isTextual() && box.size() == validKeys;
     }

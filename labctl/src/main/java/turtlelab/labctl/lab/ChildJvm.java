@@ -14,24 +14,22 @@ import turtlelab.drivers.exec.ShellCommand;
  * A builder of commands for a small JVM with labctl's classes, for work that outlives a command.
  */
 public final class ChildJvm {
-    private static final List<String> JVM_FLAGS =
-            List.of(
-                    "-Xms8m",
-                    "-Xmx192m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:-UsePerfData",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-Xlog:disable",
-                    "-Djava.locale.providers=SPI",
-                    "-Dio.netty.jfr.enabled=false",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "--enable-native-access=ALL-UNNAMED");
+    private static final List<String> JVM_FLAGS = List.of(
+            "-Xms8m",
+            "-Xmx192m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xlog:disable",
+            "-Djava.locale.providers=SPI",
+            "-Dio.netty.jfr.enabled=false",
+            "--sun-misc-unsafe-memory-access=allow",
+            "--enable-native-access=ALL-UNNAMED");
 
     /** The flags of this JVM that let the child use the same AOT cache. */
     private static final Pattern CACHE_FLAGS =
-            Pattern.compile(
-                    "-XX:(AOTCache=|\\+UnlockDiagnostic|ArchiveRelocation|-AOT\\w+Caching).*");
+            Pattern.compile("-XX:(AOTCache=|\\+UnlockDiagnostic|ArchiveRelocation|-AOT\\w+Caching).*");
 
     /**
      * The system property with the path of {@code labctl/bin/launch}, set by programs that embed

@@ -26,18 +26,15 @@ public record EngineChoice(Engine engine, Optional<String> binary) {
     public static EngineChoice parse(String text) {
         var name = text.toLowerCase(Locale.ROOT);
         if (ToolVersion.namesEtcd(name)) {
-            return new EngineChoice(Engine.ETCD, Optional.of(ToolVersion.parse(name).toString()));
+            return new EngineChoice(
+                    Engine.ETCD, Optional.of(ToolVersion.parse(name).toString()));
         }
         return Stream.of(Engine.values())
                 .filter(it -> it.id().equals(name))
                 .findFirst()
                 .map(EngineChoice::of)
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        ("expected one of [turtled, etcd]"
-                                                        + " or etcd@VERSION, but was '%s'")
-                                                .formatted(text)));
+                .orElseThrow(() -> LabException.invalid(
+                        ("expected one of [turtled, etcd]" + " or etcd@VERSION, but was '%s'").formatted(text)));
     }
 
     /** The lab with this engine, and this version on all nodes. */

@@ -36,14 +36,12 @@ public record EtcdBinary(Path path, String version, int minor) {
         }
         var found = VERSION.matcher(run(path, List.of()).out());
         if (!found.find()) {
-            throw LabException.invalid(
-                    path + " --version reports no etcd version: name an etcd with --binary");
+            throw LabException.invalid(path + " --version reports no etcd version: name an etcd with --binary");
         }
         var version = found.group(1);
         if (!version.matches("3\\.[4-7]\\..*")) {
             throw LabException.invalid(
-                    "%s is etcd %s, and labs support 3.4 to 3.7: name another with --binary"
-                            .formatted(path, version));
+                    "%s is etcd %s, and labs support 3.4 to 3.7: name another with --binary".formatted(path, version));
         }
         return new EtcdBinary(path, version, version.charAt(2) - '0');
     }
@@ -62,24 +60,20 @@ public record EtcdBinary(Path path, String version, int minor) {
      * @throws LabException naming the first flag that it rejects
      */
     public void checkFlags(Map<String, String> variables) {
-        var flags =
-                variables.entrySet().stream()
-                        .map(
-                                it ->
-                                        "--"
-                                                + it.getKey()
-                                                        .substring("ETCD_".length())
-                                                        .toLowerCase(Locale.ROOT)
-                                                        .replace('_', '-')
-                                                + "="
-                                                + it.getValue())
-                        .filter(it -> !it.equals("--enable-v2=false"))
-                        .toList();
+        var flags = variables.entrySet().stream()
+                .map(it -> "--"
+                        + it.getKey()
+                                .substring("ETCD_".length())
+                                .toLowerCase(Locale.ROOT)
+                                .replace('_', '-')
+                        + "="
+                        + it.getValue())
+                .filter(it -> !it.equals("--enable-v2=false"))
+                .toList();
         var output = run(path, flags);
         if (!output.succeeded()) {
             throw LabException.invalid(
-                    ("etcd %s rejects a setting: %s. `%s --help` lists its flags;"
-                                    + " `--set FLAG=` removes one")
+                    ("etcd %s rejects a setting: %s. `%s --help` lists its flags;" + " `--set FLAG=` removes one")
                             .formatted(version, output.err().lines().findFirst().orElse(""), path));
         }
     }
@@ -90,16 +84,12 @@ public record EtcdBinary(Path path, String version, int minor) {
         if (!hasV2Api()) {
             all.remove("ETCD_ENABLE_V2");
         }
-        all.replaceAll(
-                (name, value) ->
-                        name.endsWith("_CRL_FILE") ? NodeCertificates.derCrl(value) : value);
+        all.replaceAll((name, value) -> name.endsWith("_CRL_FILE") ? NodeCertificates.derCrl(value) : value);
         return all;
     }
 
     private static ShellOutput run(Path path, List<String> flags) {
-        return SHELL.run(
-                ShellCommand.of(
-                        Stream.concat(Stream.of(path.toString(), "--version"), flags.stream())
-                                .toList()));
+        return SHELL.run(ShellCommand.of(Stream.concat(Stream.of(path.toString(), "--version"), flags.stream())
+                .toList()));
     }
 }

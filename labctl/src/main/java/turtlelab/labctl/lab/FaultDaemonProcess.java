@@ -67,8 +67,7 @@ public final class FaultDaemonProcess {
     public void requireFullSpeed(String why) {
         if (pace() != ClockSpeed.FULL) {
             throw LabException.refused(
-                    "the time of this lab is slowed, so %s: run `labctl time normal` first"
-                            .formatted(why));
+                    "the time of this lab is slowed, so %s: run `labctl time normal` first".formatted(why));
         }
     }
 

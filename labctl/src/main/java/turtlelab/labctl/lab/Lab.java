@@ -34,8 +34,9 @@ public record Lab(
         List<NodeSpec> nodes,
         LabSettings settings,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tls,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-                Map<String, String> binaries) {
+        Map<String, String> binaries) {
 
     static final String ALL_NODES = "*";
 
@@ -48,8 +49,7 @@ public record Lab(
             throw new IllegalArgumentException("nodes: a lab has at least one node");
         }
         if (!HEAP.matcher(heap).matches()) {
-            throw new IllegalArgumentException(
-                    "heap: '%s' is not a size such as 256m or 1g".formatted(heap));
+            throw new IllegalArgumentException("heap: '%s' is not a size such as 256m or 1g".formatted(heap));
         }
         if (token.isBlank()) {
             throw new IllegalArgumentException("token: must not be empty");
@@ -61,33 +61,15 @@ public record Lab(
     }
 
     /** Creates a lab with default settings. */
-    public Lab(
-            String driver,
-            Engine engine,
-            String token,
-            String heap,
-            Ports ports,
-            String box,
-            List<NodeSpec> nodes) {
-        this(
-                driver,
-                engine,
-                token,
-                heap,
-                ports,
-                BoxSource.named(box),
-                nodes,
-                LabSettings.NONE,
-                false,
-                Map.of());
+    public Lab(String driver, Engine engine, String token, String heap, Ports ports, String box, List<NodeSpec> nodes) {
+        this(driver, engine, token, heap, ports, BoxSource.named(box), nodes, LabSettings.NONE, false, Map.of());
     }
 
     private static void checkDistinct(String what, List<String> values) {
         var seen = new HashSet<String>();
         for (var value : values) {
             if (!seen.add(value)) {
-                throw new IllegalArgumentException(
-                        "nodes: two nodes have the %s '%s'".formatted(what, value));
+                throw new IllegalArgumentException("nodes: two nodes have the %s '%s'".formatted(what, value));
             }
         }
     }
@@ -101,11 +83,8 @@ public record Lab(
         return nodes.stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        "this lab has no node '%s'; its nodes are %s"
-                                                .formatted(name, names())));
+                .orElseThrow(() ->
+                        LabException.invalid("this lab has no node '%s'; its nodes are %s".formatted(name, names())));
     }
 
     /** The node names, separated by commas. */
@@ -167,18 +146,16 @@ public record Lab(
 
     /** The same lab with its machines on another network, such as {@code 192.168.56}. */
     public Lab onNetwork(String prefix) {
-        return withNodes(
-                nodes.stream()
-                        .map(it -> new NodeSpec(it.name(), it.local(), moved(prefix, it.vm())))
-                        .toList());
+        return withNodes(nodes.stream()
+                .map(it -> new NodeSpec(it.name(), it.local(), moved(prefix, it.vm())))
+                .toList());
     }
 
     /** The same lab with its processes on other loopback addresses. */
     Lab onLoopback(String prefix) {
-        return withNodes(
-                nodes.stream()
-                        .map(it -> new NodeSpec(it.name(), moved(prefix, it.local()), it.vm()))
-                        .toList());
+        return withNodes(nodes.stream()
+                .map(it -> new NodeSpec(it.name(), moved(prefix, it.local()), it.vm()))
+                .toList());
     }
 
     private static String moved(String prefix, String address) {

@@ -18,71 +18,49 @@ public record LabEngine(LiveLab live) {
 
     public boolean servesV2(NodeSpec node) {
         return etcd(node).map(EtcdBinary::hasV2Api).orElse(true)
-                && !"false"
-                        .equals(live.lab().settings().variables(node.name()).get("ETCD_ENABLE_V2"));
+                && !"false".equals(live.lab().settings().variables(node.name()).get("ETCD_ENABLE_V2"));
     }
 
     /** Throws {@link LabException} if a node's etcd is unsupported or lacks one of its flags. */
     public void checkSettings(List<NodeSpec> nodes) {
-        nodes.forEach(
-                node ->
-                        etcd(node)
-                                .ifPresent(
-                                        it ->
-                                                it.checkFlags(
-                                                        live.lab()
-                                                                .settings()
-                                                                .variables(node.name()))));
+        nodes.forEach(node ->
+                etcd(node).ifPresent(it -> it.checkFlags(live.lab().settings().variables(node.name()))));
     }
 
     /** Why these nodes' etcd could not run in the cluster as it is now. */
     public Optional<String> upgradeObstacle(List<NodeSpec> nodes) {
-        var binaries = nodes.stream().flatMap(it -> etcd(it).stream()).distinct().toList();
+        var binaries =
+                nodes.stream().flatMap(it -> etcd(it).stream()).distinct().toList();
         if (binaries.isEmpty()) {
             return Optional.empty();
         }
-        boolean v2WasOn =
-                live.folder().saved(V2_WAS_ON).isPresent()
-                        || live.lab().nodes().stream()
-                                .anyMatch(it -> live.client(it).v2("/").toOptional().isPresent());
+        boolean v2WasOn = live.folder().saved(V2_WAS_ON).isPresent()
+                || live.lab().nodes().stream()
+                        .anyMatch(it -> live.client(it).v2("/").toOptional().isPresent());
         return live.lab().nodes().stream()
                 .flatMap(it -> live.client(it).clusterVersion().toOptional().stream())
                 .filter(it -> it.matches("3\\.[4-7]\\.0"))
                 .findFirst()
-                .flatMap(
-                        cluster ->
-                                binaries.stream()
-                                        .flatMap(
-                                                it ->
-                                                        obstacle(
-                                                                cluster.charAt(2) - '0',
-                                                                it,
-                                                                v2WasOn)
-                                                                .stream())
-                                        .findFirst());
+                .flatMap(cluster -> binaries.stream()
+                        .flatMap(it -> obstacle(cluster.charAt(2) - '0', it, v2WasOn).stream())
+                        .findFirst());
     }
 
     static Optional<String> obstacle(int clusterMinor, EtcdBinary next, boolean v2WasOn) {
-        var step =
-                "etcd %s cannot run in this cluster of version 3.%d: "
-                        .formatted(next.version(), clusterMinor);
+        var step = "etcd %s cannot run in this cluster of version 3.%d: ".formatted(next.version(), clusterMinor);
         if (next.minor() > clusterMinor + 1) {
-            return Optional.of(
-                    step + "upgrade all nodes to 3.%d first".formatted(clusterMinor + 1));
+            return Optional.of(step + "upgrade all nodes to 3.%d first".formatted(clusterMinor + 1));
         }
         if (next.minor() < clusterMinor) {
-            return Optional.of(
-                    step
-                            + (clusterMinor < 6
-                                    ? "restore a snapshot into a new lab instead"
-                                    : "run `labctl ctl downgrade enable 3.%d` first"
-                                            .formatted(clusterMinor - 1)));
+            return Optional.of(step
+                    + (clusterMinor < 6
+                            ? "restore a snapshot into a new lab instead"
+                            : "run `labctl ctl downgrade enable 3.%d` first".formatted(clusterMinor - 1)));
         }
         return v2WasOn && clusterMinor < 6 && !next.hasV2Api()
-                ? Optional.of(
-                        step
-                                + "it panics on the v2 requests in the log. Create the lab with"
-                                + " `--set enable-v2=false`, if need be `--from` a snapshot")
+                ? Optional.of(step
+                        + "it panics on the v2 requests in the log. Create the lab with"
+                        + " `--set enable-v2=false`, if need be `--from` a snapshot")
                 : Optional.empty();
     }
 

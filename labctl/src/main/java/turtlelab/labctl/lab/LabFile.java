@@ -28,8 +28,7 @@ public final class LabFile {
 
     /** The default lab of three turtles. */
     public static Lab defaults() {
-        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null, null)
-                .lab();
+        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null, null).lab();
     }
 
     /** Whether there is such a file, readable or not. */
@@ -56,8 +55,7 @@ public final class LabFile {
     public static Lab read(Path file) {
         if (!exists(file)) {
             throw LabException.invalid(
-                    "there is no %s: `labctl init` writes a lab.yaml, --lab FILE names another file"
-                            .formatted(file));
+                    "there is no %s: `labctl init` writes a lab.yaml, --lab FILE names another file".formatted(file));
         }
         return lab(YamlFile.read(file));
     }

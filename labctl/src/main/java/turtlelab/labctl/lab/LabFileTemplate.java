@@ -3,8 +3,7 @@ package turtlelab.labctl.lab;
 /** The template of a new {@code lab.yaml}, with all keys explained. */
 public final class LabFileTemplate {
 
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             # The lab that `labctl up` creates. Commented-out keys show their defaults:
             # remove the # to change one. An existing lab keeps the values it was created
             # with: run `labctl down` before you change it.

@@ -52,9 +52,7 @@ public final class LabFolder {
     /** The seat whose folder this is. */
     public Optional<Seat> seat() {
         var name = String.valueOf(path.getFileName());
-        return name.startsWith(SEAT_PREFIX)
-                ? Seat.parse(name.substring(SEAT_PREFIX.length()))
-                : Optional.empty();
+        return name.startsWith(SEAT_PREFIX) ? Seat.parse(name.substring(SEAT_PREFIX.length())) : Optional.empty();
     }
 
     /** Whether the lab is known to be gone; false if the directory is unreadable. */
@@ -86,8 +84,7 @@ public final class LabFolder {
         } catch (IOException | IllegalArgumentException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,
-                    "%s is damaged: stop the lab's processes and remove %s"
-                            .formatted(record(), path),
+                    "%s is damaged: stop the lab's processes and remove %s".formatted(record(), path),
                     e);
         }
     }

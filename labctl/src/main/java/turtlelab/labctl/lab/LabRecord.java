@@ -29,9 +29,7 @@ final class LabRecord {
                 Engine.valueOf(require(json, "engine").toUpperCase(Locale.ROOT)),
                 require(json, "token"),
                 require(json, "heap"),
-                new Ports(
-                        Integer.parseInt(require(ports, "client")),
-                        Integer.parseInt(require(ports, "peer"))),
+                new Ports(Integer.parseInt(require(ports, "client")), Integer.parseInt(require(ports, "peer"))),
                 box(json),
                 json.at("nodes").items().stream().map(LabRecord::node).toList(),
                 new LabSettings(json.at("settings").textsByName()),

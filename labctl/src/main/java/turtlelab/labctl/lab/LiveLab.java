@@ -189,12 +189,8 @@ public final class LiveLab {
     /** How labctl reaches all nodes' gateways, which reject a certificate with a common name. */
     public ClientConfig clientConfig() {
         return clientConfig(lab.nodes())
-                .with(
-                        new ClientCredentials(
-                                tls(CertSubject.CLIENT_NO_CN),
-                                tls(CertSubject.LABCTL_PEER),
-                                lab.tls(),
-                                login));
+                .with(new ClientCredentials(
+                        tls(CertSubject.CLIENT_NO_CN), tls(CertSubject.LABCTL_PEER), lab.tls(), login));
     }
 
     private ClientConfig clientConfig(List<NodeSpec> nodes) {
@@ -215,9 +211,7 @@ public final class LiveLab {
      * record is written last, so an interrupted change can be repeated.
      */
     public synchronized void reconfigure(Lab updated) {
-        lab.nodes().stream()
-                .filter(this::isProvisioned)
-                .forEach(node -> reconfigure(node, updated.settings()));
+        lab.nodes().stream().filter(this::isProvisioned).forEach(node -> reconfigure(node, updated.settings()));
         lab = updated;
         folder.record(lab);
     }
@@ -296,8 +290,7 @@ public final class LiveLab {
         var command = engine().prepareLaunch(node, conf);
         var environment = new HashMap<>(command.environment());
         environment.putAll(
-                faultDaemon.prepareLaunch(
-                        node, conf, driver.location(node).address(), lab.ports()));
+                faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), lab.ports()));
         return command.with(environment);
     }
 
@@ -318,8 +311,8 @@ public final class LiveLab {
         }
         var output = driver.signal(node, process.get(), signal.name());
         if (!output.succeeded() && process(node).isPresent()) {
-            throw LabException.unavailable(
-                    "%s cannot be signalled: %s".formatted(node.name(), output.err().strip()));
+            throw LabException.unavailable("%s cannot be signalled: %s"
+                    .formatted(node.name(), output.err().strip()));
         }
         return true;
     }
@@ -338,7 +331,8 @@ public final class LiveLab {
         }
         var location = driver.location(node);
         var files = Stream.of(location.data(), location.conf(), location.stamp());
-        var args = Stream.concat(Stream.of("rm", "-rf"), files.map(Path::toString)).toList();
+        var args =
+                Stream.concat(Stream.of("rm", "-rf"), files.map(Path::toString)).toList();
         driver.shell(node).expect(ShellCommand.of(args));
     }
 
@@ -367,14 +361,17 @@ public final class LiveLab {
     }
 
     /** Streams the last lines of the node's log to the consumer. */
-    public void readLog(NodeSpec node, int count, Consumer<String> line)
-            throws InterruptedException {
+    public void readLog(NodeSpec node, int count, Consumer<String> line) throws InterruptedException {
         driver.shell(node).stream(driver.log(node, count, false), line);
     }
 
     /** At most this many last lines of the node's log. */
     public List<String> lastLogLines(NodeSpec node, int count) {
-        return driver.shell(node).run(driver.log(node, count, false)).out().lines().toList();
+        return driver.shell(node)
+                .run(driver.log(node, count, false))
+                .out()
+                .lines()
+                .toList();
     }
 
     /** The same, without lines from before the node's launch, if that position is known. */

@@ -18,8 +18,7 @@ import turtlelab.drivers.api.NodeSpec;
  */
 public record NodeConf(Map<String, String> settings) {
 
-    private static final Pattern LINE =
-            Pattern.compile("([A-Z0-9_]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\"]*))");
+    private static final Pattern LINE = Pattern.compile("([A-Z0-9_]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\"]*))");
     private static final Pattern SPECIAL = Pattern.compile("[\"\\\\$`]");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\$`])");
 
@@ -31,15 +30,17 @@ public record NodeConf(Map<String, String> settings) {
     public static NodeConf of(Lab lab, Driver driver, NodeSpec node, BootstrapConfig bootstrap) {
         var place = driver.location(node);
         var urls = NodeUrls.of(lab, driver, node);
-        var peerHosts =
-                Stream.concat(Stream.of(place.address()), driver.natAddress(node).stream())
-                        .toList();
-        var clientHosts =
-                Stream.concat(peerHosts.stream(), place.alsoListensOn().stream()).toList();
+        var peerHosts = Stream.concat(Stream.of(place.address()), driver.natAddress(node).stream())
+                .toList();
+        var clientHosts = Stream.concat(peerHosts.stream(), place.alsoListensOn().stream())
+                .toList();
         var settings = new LinkedHashMap<String, String>();
         settings.put("ETCD_DATA_DIR", place.data().toString());
-        settings.put("ETCD_LISTEN_PEER_URLS", listenUrls(lab, peerHosts, lab.ports().peer()));
-        settings.put("ETCD_LISTEN_CLIENT_URLS", listenUrls(lab, clientHosts, lab.ports().client()));
+        settings.put(
+                "ETCD_LISTEN_PEER_URLS", listenUrls(lab, peerHosts, lab.ports().peer()));
+        settings.put(
+                "ETCD_LISTEN_CLIENT_URLS",
+                listenUrls(lab, clientHosts, lab.ports().client()));
         settings.put("ETCD_NAME", node.name());
         settings.put("ETCD_INITIAL_ADVERTISE_PEER_URLS", urls.peer());
         settings.put("ETCD_ADVERTISE_CLIENT_URLS", urls.client());
@@ -54,9 +55,7 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     private static String listenUrls(Lab lab, List<String> hosts, int port) {
-        return hosts.stream()
-                .map(host -> lab.url(host + ":" + port))
-                .collect(Collectors.joining(","));
+        return hosts.stream().map(host -> lab.url(host + ":" + port)).collect(Collectors.joining(","));
     }
 
     /** Parses a rendered file, skipping comments and other lines that are not settings. */
@@ -106,11 +105,9 @@ public record NodeConf(Map<String, String> settings) {
      */
     NodeConf secured(Map<String, String> files) {
         var changed = new LinkedHashMap<>(settings);
-        changed.replaceAll(
-                (name, value) ->
-                        name.matches(".*(PEER_URLS|CLIENT_URLS|INITIAL_CLUSTER)")
-                                ? value.replace("http://", "https://")
-                                : value);
+        changed.replaceAll((name, value) -> name.matches(".*(PEER_URLS|CLIENT_URLS|INITIAL_CLUSTER)")
+                ? value.replace("http://", "https://")
+                : value);
         changed.putAll(files);
         return new NodeConf(changed);
     }

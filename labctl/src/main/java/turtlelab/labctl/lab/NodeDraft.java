@@ -52,8 +52,7 @@ record NodeDraft(
     private static int count(String text) {
         if (!text.matches("[1-9][0-9]?")) {
             throw new IllegalArgumentException(
-                    "'%s' is not valid: use 1, 3, 5 or 7, or a list of names: [a, b, c]"
-                            .formatted(text));
+                    "'%s' is not valid: use 1, 3, 5 or 7, or a list of names: [a, b, c]".formatted(text));
         }
         return Integer.parseInt(text);
     }
@@ -65,8 +64,7 @@ record NodeDraft(
             try {
                 nodes.add(draft.after(nodes));
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                        "nodes[%d]: %s".formatted(nodes.size(), e.getMessage()), e);
+                throw new IllegalArgumentException("nodes[%d]: %s".formatted(nodes.size(), e.getMessage()), e);
             }
         }
         return nodes;
@@ -75,8 +73,7 @@ record NodeDraft(
     private NodeSpec after(List<NodeSpec> nodes) {
         return new NodeSpec(
                 requireNonNullElseGet(name, () -> NodeNumbering.nextName(nodes)),
-                requireNonNullElseGet(
-                        local, () -> NodeNumbering.nextAddress(nodes, NodeSpec::local)),
+                requireNonNullElseGet(local, () -> NodeNumbering.nextAddress(nodes, NodeSpec::local)),
                 requireNonNullElseGet(vm, () -> NodeNumbering.nextAddress(nodes, NodeSpec::vm)));
     }
 }

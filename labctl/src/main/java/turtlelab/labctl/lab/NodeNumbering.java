@@ -26,8 +26,7 @@ public final class NodeNumbering {
 
     /** A node of this name on the addresses after those of the last one. */
     public static NodeSpec named(String name, List<NodeSpec> nodes) {
-        return new NodeSpec(
-                name, nextAddress(nodes, NodeSpec::local), nextAddress(nodes, NodeSpec::vm));
+        return new NodeSpec(name, nextAddress(nodes, NodeSpec::local), nextAddress(nodes, NodeSpec::vm));
     }
 
     /** The name after that of the last one. */

@@ -24,18 +24,13 @@ public record Ports(int client, int peer) {
 
     /** The ports from a file; an omitted one defaults to etcd's. */
     @JsonCreator
-    static Ports of(
-            @JsonProperty("client") @Nullable Integer client,
-            @JsonProperty("peer") @Nullable Integer peer) {
-        return new Ports(
-                requireNonNullElse(client, STANDARD.client()),
-                requireNonNullElse(peer, STANDARD.peer()));
+    static Ports of(@JsonProperty("client") @Nullable Integer client, @JsonProperty("peer") @Nullable Integer peer) {
+        return new Ports(requireNonNullElse(client, STANDARD.client()), requireNonNullElse(peer, STANDARD.peer()));
     }
 
     private static void check(String which, int port) {
         if (port < 1 || port > MAX_PORT) {
-            throw new IllegalArgumentException(
-                    "%s port %d is not between 1 and %d".formatted(which, port, MAX_PORT));
+            throw new IllegalArgumentException("%s port %d is not between 1 and %d".formatted(which, port, MAX_PORT));
         }
     }
 }

@@ -57,10 +57,7 @@ public final class ProgramLocator {
         var folders = environment.getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
         var path = Stream.of(folders.split(File.pathSeparator, -1)).map(Path::of);
         var beside = installation().map(it -> it.resolveSibling("turtled/bin")).stream();
-        return new ProgramLocator(
-                home(),
-                Stream.concat(path, beside).toList(),
-                Optional.of(ToolCache.of(environment)));
+        return new ProgramLocator(home(), Stream.concat(path, beside).toList(), Optional.of(ToolCache.of(environment)));
     }
 
     /** The folder {@code usr/lib/labctl}, if labctl runs from a package or an unpacked archive. */
@@ -135,7 +132,8 @@ public final class ProgramLocator {
 
     /** The command that starts a node's turtled. */
     ShellCommand turtled(Lab lab, NodeLocation location) {
-        return ShellCommand.of(turtled().toString(), "--env-file", location.conf().toString())
+        return ShellCommand.of(
+                        turtled().toString(), "--env-file", location.conf().toString())
                 .with(environment(lab));
     }
 
@@ -145,16 +143,11 @@ public final class ProgramLocator {
      */
     EtcdBinary etcd(Optional<String> chosen, LabFolder folder) {
         if (chosen.filter(ToolVersion::namesEtcd).isPresent()) {
-            return inspect(
-                    find(ToolVersion.parse(chosen.get()))
-                            .orElseThrow(() -> notInstalled(chosen.get())));
+            return inspect(find(ToolVersion.parse(chosen.get())).orElseThrow(() -> notInstalled(chosen.get())));
         }
-        var program =
-                chosen.map(
-                                it ->
-                                        (it.contains("/") ? Optional.<Path>empty() : onPath(it))
-                                                .orElse(folder.path().resolveSibling(it)))
-                        .orElseGet(this::etcd);
+        var program = chosen.map(it -> (it.contains("/") ? Optional.<Path>empty() : onPath(it))
+                        .orElse(folder.path().resolveSibling(it)))
+                .orElseGet(this::etcd);
         return inspect(program);
     }
 
@@ -169,14 +162,9 @@ public final class ProgramLocator {
         }
         var cached = cache.flatMap(it -> it.find(wanted).stream().findFirst().map(it::folder));
         return cached.map(it -> it.resolve(program))
-                .or(
-                        () ->
-                                allOnPath(program)
-                                        .filter(
-                                                it ->
-                                                        wanted.tool() == Tool.ETCD
-                                                                && hasVersion(it, wanted))
-                                        .findFirst());
+                .or(() -> allOnPath(program)
+                        .filter(it -> wanted.tool() == Tool.ETCD && hasVersion(it, wanted))
+                        .findFirst());
     }
 
     private boolean hasVersion(Path etcd, ToolVersion wanted) {
@@ -189,8 +177,7 @@ public final class ProgramLocator {
 
     /** The error for a tool that is missing, and was not downloaded. */
     public static LabException notInstalled(String tool) {
-        return LabException.invalid(
-                "%1$s is not installed: run `labctl tools install %1$s`".formatted(tool));
+        return LabException.invalid("%1$s is not installed: run `labctl tools install %1$s`".formatted(tool));
     }
 
     /** The version of this etcd, asked for only once. */
@@ -205,10 +192,9 @@ public final class ProgramLocator {
      */
     static ShellCommand installed(Lab lab) {
         if (lab.engine() != Engine.TURTLED) {
-            throw LabException.invalid(
-                    ("engine %s: the nodes of the driver %s have only turtled installed; use"
-                                    + " --engine turtled, or --driver local")
-                            .formatted(lab.engine(), lab.driver()));
+            throw LabException.invalid(("engine %s: the nodes of the driver %s have only turtled installed; use"
+                            + " --engine turtled, or --driver local")
+                    .formatted(lab.engine(), lab.driver()));
         }
         return ShellCommand.of("turtled").with(environment(lab));
     }
@@ -238,21 +224,15 @@ public final class ProgramLocator {
 
     private Path turtled() {
         return findTurtled()
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        "no turtled on the PATH: install the package turtled, or"
-                                                + " run labctl from the project's folder"));
+                .orElseThrow(() -> LabException.invalid("no turtled on the PATH: install the package turtled, or"
+                        + " run labctl from the project's folder"));
     }
 
     private Path etcd() {
         return onPath("etcd")
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        "engine etcd, but no etcd on the PATH:"
-                                                + " --engine etcd@3.5 downloads one; or apt install"
-                                                + " etcd-server, or --engine turtled"));
+                .orElseThrow(() -> LabException.invalid("engine etcd, but no etcd on the PATH:"
+                        + " --engine etcd@3.5 downloads one; or apt install"
+                        + " etcd-server, or --engine turtled"));
     }
 
     /** The project's folder, if these are its programs. */

@@ -37,10 +37,8 @@ public enum RelayMode {
         for (int port : of(ports)) {
             var name = port == ports.peer() ? "ETCD_LISTEN_PEER_URLS" : "ETCD_LISTEN_CLIENT_URLS";
             var urls = conf.settings().getOrDefault(name, "");
-            var moved =
-                    urls.replaceAll(
-                            Pattern.quote("//" + address + ":" + port) + "(?=,|$)",
-                            "//" + address + ":" + backendPort(port));
+            var moved = urls.replaceAll(
+                    Pattern.quote("//" + address + ":" + port) + "(?=,|$)", "//" + address + ":" + backendPort(port));
             if (!moved.equals(urls)) {
                 changes.put(name, moved);
             }

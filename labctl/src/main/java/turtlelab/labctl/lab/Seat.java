@@ -20,14 +20,11 @@ public record Seat(int number) {
     private static final String NUMBER = "0?[1-9]|[1-9][0-9]";
 
     /** VMs do not use this host's addresses, and their tools do not support seats. */
-    private static final Set<String> UNSUPPORTED_DRIVERS =
-            Set.of(VagrantDriver.NAME, CloudDriver.NAME);
+    private static final Set<String> UNSUPPORTED_DRIVERS = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
 
     /** The seat of this number; empty for any other text. */
     public static Optional<Seat> parse(String text) {
-        return Optional.of(text)
-                .filter(it -> it.matches(NUMBER))
-                .map(it -> new Seat(Integer.parseInt(it)));
+        return Optional.of(text).filter(it -> it.matches(NUMBER)).map(it -> new Seat(Integer.parseInt(it)));
     }
 
     /** Where its name server, discovery service and demonstrations listen. */
@@ -46,9 +43,8 @@ public record Seat(int number) {
      */
     public Lab applyTo(Lab lab) {
         if (UNSUPPORTED_DRIVERS.contains(lab.driver())) {
-            throw LabException.invalid(
-                    "the driver %s has no seats: give each lab a folder and a LAB_NET of its own"
-                            .formatted(lab.driver()));
+            throw LabException.invalid("the driver %s has no seats: give each lab a folder and a LAB_NET of its own"
+                    .formatted(lab.driver()));
         }
         return lab.onLoopback(loopback()).onNetwork("10.1." + number);
     }

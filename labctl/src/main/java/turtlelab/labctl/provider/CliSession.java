@@ -63,8 +63,7 @@ public record CliSession(
 
     /** Whether the lab's machines run without hardware virtualization. */
     public boolean emulates(Lab lab) {
-        return lab.driver().equals(VagrantDriver.NAME)
-                && "none".equals(environment.get("LAB_ACCELERATION"));
+        return lab.driver().equals(VagrantDriver.NAME) && "none".equals(environment.get("LAB_ACCELERATION"));
     }
 
     /** Where this run's services listen. */
@@ -95,8 +94,7 @@ public record CliSession(
 
     /** Rejects a measuring command while this folder's lab is slowed down. */
     public void requireFullSpeed() {
-        new FaultDaemonProcess(LabFolder.beside(labFile(), seat()))
-                .requireFullSpeed("nothing is measured");
+        new FaultDaemonProcess(LabFolder.beside(labFile(), seat())).requireFullSpeed("nothing is measured");
     }
 
     /**

@@ -77,11 +77,10 @@ public final class ClientVariables {
     /** The PATH on which this program comes first; empty if it does already. */
     public static Optional<String> pathWith(Path program, Map<String, String> environment) {
         var path = environment.getOrDefault("PATH", "/usr/bin:/bin");
-        var first =
-                Stream.of(path.split(File.pathSeparator, -1))
-                        .map(it -> Path.of(it).resolve(program.getFileName()))
-                        .filter(Files::isExecutable)
-                        .findFirst();
+        var first = Stream.of(path.split(File.pathSeparator, -1))
+                .map(it -> Path.of(it).resolve(program.getFileName()))
+                .filter(Files::isExecutable)
+                .findFirst();
         return first.equals(Optional.of(program))
                 ? Optional.empty()
                 : Optional.of(program.toAbsolutePath().getParent() + File.pathSeparator + path);

@@ -13,11 +13,7 @@ import turtlelab.labctl.lab.LiveLab;
  * A finder of the lab in one location. An existing lab keeps the configuration that it was created
  * with, even if {@code lab.yaml} changes; a conflicting driver or engine is rejected.
  */
-public record LabFinder(
-        CliSession session,
-        LabLocation location,
-        Optional<String> driver,
-        Optional<Engine> engine) {
+public record LabFinder(CliSession session, LabLocation location, Optional<String> driver, Optional<Engine> engine) {
 
     private static final String ELECTION_TIMEOUT = "election-timeout";
 
@@ -28,7 +24,8 @@ public record LabFinder(
 
     /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
     private Optional<Lab> adopt() {
-        if ((!location.hasFile() && location.machines().isEmpty()) || session.seat().isPresent()) {
+        if ((!location.hasFile() && location.machines().isEmpty())
+                || session.seat().isPresent()) {
             return Optional.empty();
         }
         var lab = describe(Optional.empty());
@@ -56,9 +53,7 @@ public record LabFinder(
 
     /** Existing machines keep the number and network that they were created with. */
     private Map<String, String> variables() {
-        return location.machines()
-                .flatMap(VagrantFolder::variables)
-                .orElseGet(session::environment);
+        return location.machines().flatMap(VagrantFolder::variables).orElseGet(session::environment);
     }
 
     /** The lab of the file, the environment and the options, even if another one exists. */
@@ -78,8 +73,7 @@ public record LabFinder(
             lab = lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
         }
         var nodes = count.or(this::turtles);
-        if (location.machines().flatMap(VagrantFolder::variables).isPresent()
-                && count.isPresent()) {
+        if (location.machines().flatMap(VagrantFolder::variables).isPresent() && count.isPresent()) {
             checkCount(turtles().map(lab::withNodes).orElse(lab), count.get());
         }
         lab = nodes.isPresent() ? lab.withNodes(nodes.get()) : lab;
@@ -93,8 +87,7 @@ public record LabFinder(
     private static Lab onNetwork(Lab lab, String network) {
         if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
             throw LabException.invalid(
-                    "LAB_NET=%s in the environment: use three numbers, such as 192.168.56"
-                            .formatted(network));
+                    "LAB_NET=%s in the environment: use three numbers, such as 192.168.56".formatted(network));
         }
         return lab.onNetwork(network);
     }
@@ -103,8 +96,7 @@ public record LabFinder(
     private Optional<Integer> turtles() {
         var turtles = variables().get("TURTLES");
         if (turtles != null && !turtles.matches("[1357]")) {
-            throw LabException.invalid(
-                    "TURTLES=%s in the environment: use 1, 3, 5 or 7".formatted(turtles));
+            throw LabException.invalid("TURTLES=%s in the environment: use 1, 3, 5 or 7".formatted(turtles));
         }
         return Optional.ofNullable(turtles).map(Integer::valueOf);
     }
@@ -129,8 +121,7 @@ public record LabFinder(
     /** The error for an option that conflicts with the existing lab. */
     public static LabException conflict(String how) {
         return LabException.refused(
-                "this lab was created with %s: run `labctl down` first, which removes its data"
-                        .formatted(how));
+                "this lab was created with %s: run `labctl down` first, which removes its data".formatted(how));
     }
 
     private LiveLab live(Lab lab) {

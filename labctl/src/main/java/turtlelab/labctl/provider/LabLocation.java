@@ -65,9 +65,8 @@ public record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
         }
         var misnamed = LabFile.misnamed(file);
         if (misnamed.isPresent()) {
-            throw LabException.invalid(
-                    "%s is not read, since a lab's file is called %s: rename it, or use --lab"
-                            .formatted(misnamed.get(), LabFile.NAME));
+            throw LabException.invalid("%s is not read, since a lab's file is called %s: rename it, or use --lab"
+                    .formatted(misnamed.get(), LabFile.NAME));
         }
         return LabFile.defaults();
     }

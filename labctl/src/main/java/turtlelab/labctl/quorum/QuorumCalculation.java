@@ -35,9 +35,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
 
     private static String describe(Voters now) {
         var tolerance =
-                now.hasQuorum()
-                        ? "writes go on, %d more may fail".formatted(now.tolerance())
-                        : "writes have stopped";
+                now.hasQuorum() ? "writes go on, %d more may fail".formatted(now.tolerance()) : "writes have stopped";
         return now + ": " + tolerance + ".";
     }
 
@@ -50,7 +48,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
                 yield lines;
             }
             case QuorumVerdict.Refused(var calculation, var fix) ->
-                    List.of(what + ": NOT safe. " + calculation, "  instead: " + fix);
+                List.of(what + ": NOT safe. " + calculation, "  instead: " + fix);
         };
     }
 
@@ -92,11 +90,9 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
         }
 
         QuorumVerdict removeDead() {
-            var verdict =
-                    now.down() == 0
-                            ? new QuorumVerdict.Refused(
-                                    now + ": no member is down.", "remove a live one")
-                            : QuorumGuard.remove(now, false);
+            var verdict = now.down() == 0
+                    ? new QuorumVerdict.Refused(now + ": no member is down.", "remove a live one")
+                    : QuorumGuard.remove(now, false);
             now = verdict.allowed() ? afterRemoval(now.healthy()) : now;
             return verdict;
         }

@@ -15,10 +15,9 @@ public record QuorumWhatIf(MembershipStatus cluster) {
     /** The effect of stopping these members' daemons now. */
     public QuorumVerdict stopping(List<String> names) {
         var stopping = names.stream().map(this::find).distinct().toList();
-        var voting =
-                stopping.stream()
-                        .filter(status -> status.health().alive() && !status.member().learner())
-                        .count();
+        var voting = stopping.stream()
+                .filter(status -> status.health().alive() && !status.member().learner())
+                .count();
         return QuorumGuard.lose(cluster.voters(), (int) voting);
     }
 
@@ -26,8 +25,7 @@ public record QuorumWhatIf(MembershipStatus cluster) {
     public QuorumVerdict removing(String name) {
         var status = find(name);
         return status.member().learner()
-                ? new QuorumVerdict.Allowed(
-                        name + " is a learner: it has no vote.", java.util.Optional.empty())
+                ? new QuorumVerdict.Allowed(name + " is a learner: it has no vote.", java.util.Optional.empty())
                 : QuorumGuard.remove(cluster.voters(), !status.health().dead());
     }
 
@@ -48,13 +46,11 @@ public record QuorumWhatIf(MembershipStatus cluster) {
     }
 
     private LabException unknown(String name) {
-        var known =
-                cluster.members().stream()
-                        .map(status -> status.member().displayName())
-                        .sorted()
-                        .toList();
+        var known = cluster.members().stream()
+                .map(status -> status.member().displayName())
+                .sorted()
+                .toList();
         return LabException.invalid(
-                "the cluster has no member '%s'; its members are %s"
-                        .formatted(name, String.join(", ", known)));
+                "the cluster has no member '%s'; its members are %s".formatted(name, String.join(", ", known)));
     }
 }

@@ -34,11 +34,9 @@ public final class AnsiColours {
     }
 
     private static String paint(String line, Map<String, Colour> colours) {
-        return WORD.matcher(line)
-                .replaceAll(
-                        word -> {
-                            var colour = colours.get(word.group());
-                            return colour == null ? word.group() : colour.paint(word.group());
-                        });
+        return WORD.matcher(line).replaceAll(word -> {
+            var colour = colours.get(word.group());
+            return colour == null ? word.group() : colour.paint(word.group());
+        });
     }
 }

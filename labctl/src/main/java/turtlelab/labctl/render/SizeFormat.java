@@ -16,8 +16,6 @@ public final class SizeFormat {
         if (bytes < MIB) {
             return bytes / KIB + " kB";
         }
-        return bytes < GIB
-                ? bytes / MIB + " MB"
-                : String.format(Locale.ROOT, "%.1f GB", (double) bytes / GIB);
+        return bytes < GIB ? bytes / MIB + " MB" : String.format(Locale.ROOT, "%.1f GB", (double) bytes / GIB);
     }
 }

@@ -53,19 +53,20 @@ public record Terminal(boolean live, boolean colours, int width) {
 
     private static boolean isTerminal(int descriptor) {
         try {
-            var target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
+            var target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
         } catch (IOException _) { // no /proc: Java only knows of stdin and stdout together
-            return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+            return Optional.ofNullable(System.console())
+                    .filter(Console::isTerminal)
+                    .isPresent();
         }
     }
 
     private static int columns(Map<String, String> environment) {
         var configured = environment.get("COLUMNS");
         var text = configured == null ? size() : configured;
-        return text.matches("[0-9]{1,4}")
-                ? Math.max(MIN_WIDTH, Integer.parseInt(text))
-                : DEFAULT_WIDTH;
+        return text.matches("[0-9]{1,4}") ? Math.max(MIN_WIDTH, Integer.parseInt(text)) : DEFAULT_WIDTH;
     }
 
     /** The terminal's width according to stty. */

@@ -20,9 +20,8 @@ public final class TerminalTable {
     /** Adds a row with a cell for each heading. */
     public TerminalTable row(String... cells) {
         if (cells.length != rows.getFirst().size()) {
-            throw new IllegalArgumentException(
-                    "a row of %d cells under %d headings"
-                            .formatted(cells.length, rows.getFirst().size()));
+            throw new IllegalArgumentException("a row of %d cells under %d headings"
+                    .formatted(cells.length, rows.getFirst().size()));
         }
         rows.add(List.of(cells));
         return this;

@@ -23,9 +23,7 @@ record EtcdFlag(String name, String group, FlagKind kind, FlagFormat format, boo
      * @throws IllegalArgumentException when it is invalid
      */
     String value(String text) {
-        return format.parser()
-                .apply(text)
-                .orElseThrow(() -> new IllegalArgumentException(errorMessage(text)));
+        return format.parser().apply(text).orElseThrow(() -> new IllegalArgumentException(errorMessage(text)));
     }
 
     private String errorMessage(String text) {

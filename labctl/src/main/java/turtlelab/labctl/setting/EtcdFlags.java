@@ -31,13 +31,10 @@ final class EtcdFlags {
      */
     static EtcdFlag settable(String input) {
         var flag = find(input).orElseThrow(() -> new IllegalArgumentException(unknown(input)));
-        ReservedFlags.of(flag)
-                .ifPresent(
-                        reserved -> {
-                            throw new IllegalArgumentException(
-                                    "%s is managed by the lab: %s"
-                                            .formatted(flag.name(), reserved.reason()));
-                        });
+        ReservedFlags.of(flag).ifPresent(reserved -> {
+            throw new IllegalArgumentException(
+                    "%s is managed by the lab: %s".formatted(flag.name(), reserved.reason()));
+        });
         return flag;
     }
 
@@ -49,10 +46,7 @@ final class EtcdFlags {
     /** The flag with this name, or with the closest spelling. */
     static Optional<EtcdFlag> closest(String input) {
         return find(input)
-                .or(
-                        () ->
-                                Spelling.nearest(normalize(input), BY_NAME.keySet())
-                                        .flatMap(EtcdFlags::find));
+                .or(() -> Spelling.nearest(normalize(input), BY_NAME.keySet()).flatMap(EtcdFlags::find));
     }
 
     private static String normalize(String input) {
@@ -72,9 +66,12 @@ final class EtcdFlags {
 
     /** The names that contain this text, or else the closest spelling. */
     private static List<String> suggestions(String input) {
-        var names = all().stream().filter(EtcdFlags::isSettable).map(EtcdFlag::name).toList();
-        var longer =
-                names.stream().filter(name -> name.contains(input)).limit(MAX_SUGGESTIONS).toList();
+        var names =
+                all().stream().filter(EtcdFlags::isSettable).map(EtcdFlag::name).toList();
+        var longer = names.stream()
+                .filter(name -> name.contains(input))
+                .limit(MAX_SUGGESTIONS)
+                .toList();
         return longer.isEmpty() ? Spelling.nearest(input, names).stream().toList() : longer;
     }
 

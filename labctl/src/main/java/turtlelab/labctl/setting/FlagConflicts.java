@@ -18,11 +18,9 @@ final class FlagConflicts {
 
     private static Optional<String> leases(Map<String, String> variables) {
         var name = "ETCD_EXPERIMENTAL_ENABLE_LEASE_CHECKPOINT";
-        return "true".equals(variables.get(name + "_PERSIST"))
-                        && !"true".equals(variables.get(name))
-                ? Optional.of(
-                        "experimental-enable-lease-checkpoint-persist needs"
-                                + " experimental-enable-lease-checkpoint: set both")
+        return "true".equals(variables.get(name + "_PERSIST")) && !"true".equals(variables.get(name))
+                ? Optional.of("experimental-enable-lease-checkpoint-persist needs"
+                        + " experimental-enable-lease-checkpoint: set both")
                 : Optional.empty();
     }
 
@@ -33,10 +31,9 @@ final class FlagConflicts {
             return Optional.of("election-timeout is %d ms: use 50s at most".formatted(election));
         }
         return heartbeat > election / MIN_HEARTBEATS
-                ? Optional.of(
-                        ("election-timeout (%d ms) must be five times heartbeat-interval (%d ms) or"
-                                        + " more: set both")
-                                .formatted(election, heartbeat))
+                ? Optional.of(("election-timeout (%d ms) must be five times heartbeat-interval (%d ms) or"
+                                + " more: set both")
+                        .formatted(election, heartbeat))
                 : Optional.empty();
     }
 
@@ -45,11 +42,10 @@ final class FlagConflicts {
         boolean byRevision =
                 variables.getOrDefault("ETCD_AUTO_COMPACTION_MODE", "").equals("revision");
         return byRevision && !retention.matches("[0-9]+")
-                ? Optional.of(
-                        ("auto-compaction-retention is a time (%s), but with"
-                                        + " auto-compaction-mode=revision it is a number of"
-                                        + " revisions")
-                                .formatted(retention))
+                ? Optional.of(("auto-compaction-retention is a time (%s), but with"
+                                + " auto-compaction-mode=revision it is a number of"
+                                + " revisions")
+                        .formatted(retention))
                 : Optional.empty();
     }
 }

@@ -27,41 +27,35 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
     private static final BigDecimal KILO = BigDecimal.valueOf(1024);
     private static final String UNITS = " kmgt";
 
-    private static final FlagFormat TEXT =
-            new FlagFormat("one line of text", text -> matching(LINE, text));
-    private static final FlagFormat BOOLEAN =
-            new FlagFormat("true or false", FlagFormat::parseBoolean);
+    private static final FlagFormat TEXT = new FlagFormat("one line of text", text -> matching(LINE, text));
+    private static final FlagFormat BOOLEAN = new FlagFormat("true or false", FlagFormat::parseBoolean);
     private static final FlagFormat COUNT = new FlagFormat("a whole number", FlagFormat::count);
-    private static final FlagFormat BYTES =
-            new FlagFormat("16M, 2GiB, or a number of bytes", FlagFormat::bytes);
+    private static final FlagFormat BYTES = new FlagFormat("16M, 2GiB, or a number of bytes", FlagFormat::bytes);
     private static final FlagFormat DURATION = new FlagFormat("500ms, 10s or 1h", FlagFormat::time);
-    private static final FlagFormat ORIGINS =
-            new FlagFormat("http://HOST:PORT, or several", FlagFormat::origins);
+    private static final FlagFormat ORIGINS = new FlagFormat("http://HOST:PORT, or several", FlagFormat::origins);
 
     /** Flags whose type is not specific enough: numbers with a unit, and enumerations. */
-    private static final Map<String, FlagFormat> SPECIAL =
-            Map.of(
-                    "log-format",
-                    oneOf("json", "console"),
-                    "quota-backend-bytes",
-                    new FlagFormat(
-                            "16M, 2GiB, a number of bytes, or -1 for no limit", FlagFormat::quota),
-                    "heartbeat-interval",
-                    in(Duration.ofMillis(1), "100ms, or a number of milliseconds"),
-                    "election-timeout",
-                    in(Duration.ofMillis(1), "500ms, 1s, or a number of milliseconds"),
-                    "auth-token-ttl",
-                    in(Duration.ofSeconds(1), "5m, or a number of seconds"),
-                    "auto-compaction-retention",
-                    new FlagFormat("10m, 1h, or a number", FlagFormat::retention),
-                    "auto-compaction-mode",
-                    oneOf("periodic", "revision"),
-                    "log-level",
-                    oneOf("debug", "info", "warn", "error", "panic", "fatal"),
-                    "logger",
-                    oneOf("zap", "capnslog"),
-                    "metrics",
-                    oneOf("basic", "extensive"));
+    private static final Map<String, FlagFormat> SPECIAL = Map.of(
+            "log-format",
+            oneOf("json", "console"),
+            "quota-backend-bytes",
+            new FlagFormat("16M, 2GiB, a number of bytes, or -1 for no limit", FlagFormat::quota),
+            "heartbeat-interval",
+            in(Duration.ofMillis(1), "100ms, or a number of milliseconds"),
+            "election-timeout",
+            in(Duration.ofMillis(1), "500ms, 1s, or a number of milliseconds"),
+            "auth-token-ttl",
+            in(Duration.ofSeconds(1), "5m, or a number of seconds"),
+            "auto-compaction-retention",
+            new FlagFormat("10m, 1h, or a number", FlagFormat::retention),
+            "auto-compaction-mode",
+            oneOf("periodic", "revision"),
+            "log-level",
+            oneOf("debug", "info", "warn", "error", "panic", "fatal"),
+            "logger",
+            oneOf("zap", "capnslog"),
+            "metrics",
+            oneOf("basic", "extensive"));
 
     /**
      * The format of this flag's value.
@@ -92,10 +86,9 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
     private static FlagFormat in(Duration unit, String examples) {
         return new FlagFormat(
                 examples,
-                text ->
-                        matching(INTEGER, text)
-                                .or(() -> duration(text).map(it -> count(unit, it)))
-                                .filter(number -> !number.matches("0+")));
+                text -> matching(INTEGER, text)
+                        .or(() -> duration(text).map(it -> count(unit, it)))
+                        .filter(number -> !number.matches("0+")));
     }
 
     private static String count(Duration unit, Duration duration) {
@@ -106,13 +99,7 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
     private static Optional<String> count(String text) {
         var number = GoText.parseInt(text);
         return matching(INTEGER, text)
-                .or(
-                        () ->
-                                matching(
-                                        INTEGER,
-                                        number.isPresent()
-                                                ? String.valueOf(number.getAsLong())
-                                                : ""));
+                .or(() -> matching(INTEGER, number.isPresent() ? String.valueOf(number.getAsLong()) : ""));
     }
 
     private static Optional<String> matching(Pattern pattern, String text) {

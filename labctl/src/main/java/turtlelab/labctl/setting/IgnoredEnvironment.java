@@ -38,14 +38,13 @@ public final class IgnoredEnvironment {
      * @param known the settings that are already in effect
      */
     public static List<String> warnings(Map<String, String> environment, LabSettings known) {
-        var variables =
-                environment.entrySet().stream()
-                        .filter(it -> it.getKey().startsWith(PREFIX) && !it.getValue().isBlank())
-                        .filter(it -> !it.getKey().equals(IMAGE_VERSION))
-                        .sorted(Map.Entry.comparingByKey())
-                        .flatMap(it -> variable(it.getKey(), it.getValue()).stream())
-                        .filter(it -> !known.written().containsKey(it.flag().name()))
-                        .toList();
+        var variables = environment.entrySet().stream()
+                .filter(it -> it.getKey().startsWith(PREFIX) && !it.getValue().isBlank())
+                .filter(it -> !it.getKey().equals(IMAGE_VERSION))
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(it -> variable(it.getKey(), it.getValue()).stream())
+                .filter(it -> !known.written().containsKey(it.flag().name()))
+                .toList();
         var settable = variables.stream().filter(it -> !it.isReserved()).toList();
         var reserved = variables.stream().filter(Variable::isReserved).toList();
         var fix = "use " + options(settable);
@@ -66,8 +65,7 @@ public final class IgnoredEnvironment {
         var names = variables.stream().map(Variable::name).collect(joining(", "));
         return variables.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "%s %s not passed on to the nodes: %s"
-                                .formatted(names, variables.size() == 1 ? "is" : "are", fix));
+                : Optional.of("%s %s not passed on to the nodes: %s"
+                        .formatted(names, variables.size() == 1 ? "is" : "are", fix));
     }
 }

@@ -31,12 +31,11 @@ public record LabSettings(@JsonValue Map<String, String> written) {
      */
     public LabSettings {
         var checked = new LinkedHashMap<String, String>();
-        written.forEach(
-                (key, text) -> {
-                    var value = text.strip();
-                    flag(key).value(value);
-                    checked.put(normalize(key), value);
-                });
+        written.forEach((key, text) -> {
+            var value = text.strip();
+            flag(key).value(value);
+            checked.put(normalize(key), value);
+        });
         written = Collections.unmodifiableMap(checked);
     }
 
@@ -79,12 +78,11 @@ public record LabSettings(@JsonValue Map<String, String> written) {
         var all = new LinkedHashMap<>(written);
         all.keySet().removeIf(key -> key.contains(SEPARATOR));
         var prefix = node + SEPARATOR;
-        written.forEach(
-                (key, value) -> {
-                    if (key.startsWith(prefix)) {
-                        all.put(key.substring(prefix.length()), value);
-                    }
-                });
+        written.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                all.put(key.substring(prefix.length()), value);
+            }
+        });
         return new LabSettings(all);
     }
 
@@ -95,12 +93,10 @@ public record LabSettings(@JsonValue Map<String, String> written) {
     /** The settings as written to this node's file: etcd's variables, in etcd's units. */
     public Map<String, String> variables(String node) {
         var variables = new LinkedHashMap<String, String>();
-        of(node).written
-                .forEach(
-                        (key, text) -> {
-                            var flag = flag(key);
-                            variables.put(flag.variable(), flag.value(text));
-                        });
+        of(node).written.forEach((key, text) -> {
+            var flag = flag(key);
+            variables.put(flag.variable(), flag.value(text));
+        });
         return Collections.unmodifiableMap(variables);
     }
 
@@ -110,11 +106,9 @@ public record LabSettings(@JsonValue Map<String, String> written) {
      * @throws IllegalArgumentException when etcd rejects the combination
      */
     public void check(String node) {
-        FlagConflicts.find(variables(node))
-                .ifPresent(
-                        why -> {
-                            throw new IllegalArgumentException(why);
-                        });
+        FlagConflicts.find(variables(node)).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        });
     }
 
     /**
@@ -131,11 +125,7 @@ public record LabSettings(@JsonValue Map<String, String> written) {
             EtcdFlags.find(variable.getKey())
                     .filter(EtcdFlags::isSettable)
                     .map(EtcdFlag::name)
-                    .ifPresent(
-                            name ->
-                                    flags.put(
-                                            name,
-                                            isWanted ? spelled.getOrDefault(name, value) : value));
+                    .ifPresent(name -> flags.put(name, isWanted ? spelled.getOrDefault(name, value) : value));
         }
         return flags;
     }

@@ -16,11 +16,7 @@ enum ReservedFlags {
             "advertise-client-urls"),
     TOKEN("it is `token:` in lab.yaml", "initial-cluster-token"),
     DATA("each node has its own data directory", "data-dir", "wal-dir"),
-    FILES(
-            "labctl writes the settings of each node, see `labctl config`",
-            "env-file",
-            "config-file",
-            "version"),
+    FILES("labctl writes the settings of each node, see `labctl config`", "env-file", "config-file", "version"),
     MEMBERS(
             "the lab configures the membership, and every node is a member",
             "initial-cluster",
@@ -28,9 +24,7 @@ enum ReservedFlags {
             "discovery-proxy",
             "proxy"),
     GATEWAY("labctl queries its nodes through the gateway", "enable-grpc-gateway"),
-    RECOVERY(
-            "it would split the cluster at every start; pass it manually to one node, once",
-            "force-new-cluster"),
+    RECOVERY("it would split the cluster at every start; pass it manually to one node, once", "force-new-cluster"),
     ENCRYPTION(
             "`labctl up --tls` creates and configures the certificates",
             "cert-file",
@@ -54,8 +48,7 @@ enum ReservedFlags {
             "peer-crl-file");
 
     /** The flag groups with which nodes discover a cluster themselves. */
-    private static final List<String> DISCOVERY_GROUPS =
-            List.of("Discovery", "Joining", "Automatic");
+    private static final List<String> DISCOVERY_GROUPS = List.of("Discovery", "Joining", "Automatic");
 
     private final String reason;
     private final List<String> flags;
@@ -74,6 +67,8 @@ enum ReservedFlags {
     static Optional<ReservedFlags> of(EtcdFlag flag) {
         return DISCOVERY_GROUPS.stream().anyMatch(flag.group()::startsWith)
                 ? Optional.of(MEMBERS)
-                : Stream.of(values()).filter(it -> it.flags.contains(flag.name())).findFirst();
+                : Stream.of(values())
+                        .filter(it -> it.flags.contains(flag.name()))
+                        .findFirst();
     }
 }

@@ -13,11 +13,9 @@ import java.util.Map;
 final class SettingsDeserializer extends JsonDeserializer<LabSettings> {
 
     @Override
-    public LabSettings deserialize(JsonParser parser, DeserializationContext context)
-            throws IOException {
+    public LabSettings deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         if (!parser.isExpectedStartObjectToken()) {
-            throw invalid(
-                    context, "write flags with their values, such as quota-backend-bytes: 16M");
+            throw invalid(context, "write flags with their values, such as quota-backend-bytes: 16M");
         }
         var all = new LinkedHashMap<String, String>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -34,15 +32,13 @@ final class SettingsDeserializer extends JsonDeserializer<LabSettings> {
     }
 
     private static JsonMappingException invalid(DeserializationContext context, String what) {
-        return context.instantiationException(
-                LabSettings.class, new IllegalArgumentException(what));
+        return context.instantiationException(LabSettings.class, new IllegalArgumentException(what));
     }
 
     private static String value(JsonParser parser) throws IOException {
         return switch (parser.nextToken()) {
             case VALUE_NULL -> "";
-            case START_OBJECT, START_ARRAY ->
-                    throw new IllegalArgumentException("write a single value");
+            case START_OBJECT, START_ARRAY -> throw new IllegalArgumentException("write a single value");
             default -> parser.getText();
         };
     }

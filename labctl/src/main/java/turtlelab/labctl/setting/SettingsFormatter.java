@@ -37,16 +37,12 @@ public final class SettingsFormatter {
         var all = new LinkedHashMap<>(variables);
         all.putIfAbsent(GATEWAY, "true");
         var sections = new LinkedHashMap<String, List<String>>();
-        byFlag(all)
-                .forEach(
-                        (flag, value) -> {
-                            var path = ConfigKeys.pathOf(flag.name());
-                            int dot = path.indexOf('.');
-                            sections.computeIfAbsent(
-                                            path.substring(0, Math.max(0, dot)),
-                                            _ -> new ArrayList<>())
-                                    .add(path.substring(dot + 1) + ": " + value(flag, value));
-                        });
+        byFlag(all).forEach((flag, value) -> {
+            var path = ConfigKeys.pathOf(flag.name());
+            int dot = path.indexOf('.');
+            sections.computeIfAbsent(path.substring(0, Math.max(0, dot)), _ -> new ArrayList<>())
+                    .add(path.substring(dot + 1) + ": " + value(flag, value));
+        });
         return sections.entrySet().stream()
                 .flatMap(it -> lines(it.getKey(), it.getValue()))
                 .collect(Collectors.joining(System.lineSeparator(), "", System.lineSeparator()));
@@ -60,11 +56,9 @@ public final class SettingsFormatter {
 
     private static Map<EtcdFlag, String> byFlag(Map<String, String> variables) {
         var values = new LinkedHashMap<EtcdFlag, String>();
-        variables.forEach(
-                (name, value) ->
-                        EtcdFlags.find(name)
-                                .filter(flag -> flag.variable().equals(name) && !value.isEmpty())
-                                .ifPresent(flag -> values.put(flag, value)));
+        variables.forEach((name, value) -> EtcdFlags.find(name)
+                .filter(flag -> flag.variable().equals(name) && !value.isEmpty())
+                .ifPresent(flag -> values.put(flag, value)));
         return values;
     }
 
@@ -78,10 +72,10 @@ public final class SettingsFormatter {
             case BOOL -> String.valueOf(TRUE.contains(text));
             case UINT, INT -> text.replaceFirst("^0+(?=[0-9])", ""); // a leading 0 means octal
             case DURATION ->
-                    GoDuration.parse(text)
-                            .map(Duration::toNanos)
-                            .map(String::valueOf)
-                            .orElse(quoted(text));
+                GoDuration.parse(text)
+                        .map(Duration::toNanos)
+                        .map(String::valueOf)
+                        .orElse(quoted(text));
             default -> quoted(text);
         };
     }

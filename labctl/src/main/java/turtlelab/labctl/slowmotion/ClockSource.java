@@ -32,8 +32,6 @@ record ClockSource(Supplier<LiveLab> lab) implements LabEventSource {
         var clockSpeed = lab.faultDaemon().pace();
         var obstacle = messages.unsupportedReason().filter(_ -> clockSpeed == ClockSpeed.FULL);
         return new LabEvent.Clock(
-                clockSpeed.rate(),
-                obstacle.isEmpty(),
-                obstacle.orElseGet(() -> messages.details(clockSpeed)));
+                clockSpeed.rate(), obstacle.isEmpty(), obstacle.orElseGet(() -> messages.details(clockSpeed)));
     }
 }

@@ -97,8 +97,7 @@ final class ClusterInspector implements Closeable {
         for (var node : lab.lab().nodes()) {
             var name = node.name();
             var report = reports.get(name);
-            if (lab.process(node).isPresent()
-                    && lab.faultDaemon().relayModeOf(node) == RelayMode.NONE) {
+            if (lab.process(node).isPresent() && lab.faultDaemon().relayModeOf(node) == RelayMode.NONE) {
                 throw refusal("%s is not behind the relay", name, "`labctl restart " + name + "`");
             }
             if (unresponsive.contains(name)) {
@@ -114,8 +113,7 @@ final class ClusterInspector implements Closeable {
     private void check(String name, RaftStatusReport report, long before, long after) {
         var timing = report.timing();
         if (!timing.followsLab() || timing.machine() - before < 0 || timing.machine() - after > 0) {
-            throw refusal(
-                    "%s does not follow the lab clock", name, "`labctl restart " + name + "`");
+            throw refusal("%s does not follow the lab clock", name, "`labctl restart " + name + "`");
         }
         var nodes = lab.lab().nodes().stream().map(NodeSpec::name).toList();
         for (var member : report.names().values()) {
@@ -126,8 +124,7 @@ final class ClusterInspector implements Closeable {
     }
 
     private static LabException refusal(String why, String name, String fix) {
-        return LabException.refused(
-                why.replace("%s", name) + ", so the speed is unchanged: " + fix + " fixes this");
+        return LabException.refused(why.replace("%s", name) + ", so the speed is unchanged: " + fix + " fixes this");
     }
 
     @Override

@@ -38,8 +38,7 @@ final class FastForward {
     private final MessageHoldQueue.State start;
     private final Map<String, RaftStatusReport> before;
 
-    FastForward(
-            RelayControlClient control, Supplier<Map<String, RaftStatusReport>> poller, Clock time)
+    FastForward(RelayControlClient control, Supplier<Map<String, RaftStatusReport>> poller, Clock time)
             throws IOException {
         this.control = control;
         this.poller = poller;
@@ -52,24 +51,23 @@ final class FastForward {
     String run() throws IOException, InterruptedException {
         var inFlight = start.messages().stream().filter(it -> !it.routine()).findFirst();
         if (start.pace() != ClockSpeed.HAND && inFlight.isPresent()) {
-            return "Message %s is on its way."
-                    .formatted(SlowMotionMessages.describe(inFlight.get()));
+            return "Message %s is on its way.".formatted(SlowMotionMessages.describe(inFlight.get()));
         }
         if (before.isEmpty()) {
             return "No turtle runs, so nothing will happen.";
         }
         var why = untilEvent();
-        long millis = Duration.ofNanos(control.state().labNanos() - start.labNanos()).toMillis();
+        long millis =
+                Duration.ofNanos(control.state().labNanos() - start.labNanos()).toMillis();
         return "%d ms later: %s.".formatted(millis, why);
     }
 
     private String untilEvent() throws IOException, InterruptedException {
         var deadline = Deadline.in(TIMEOUT, time);
-        long limit = MAX_ELECTION_TIMEOUTS * before.values().iterator().next().timing().election();
+        long limit = MAX_ELECTION_TIMEOUTS
+                * before.values().iterator().next().timing().election();
         var margin =
-                start.pace() == ClockSpeed.HAND || aboutToTimeOut(before).isPresent()
-                        ? Duration.ZERO
-                        : EXPIRY_MARGIN;
+                start.pace() == ClockSpeed.HAND || aboutToTimeOut(before).isPresent() ? Duration.ZERO : EXPIRY_MARGIN;
         for (var reports = before; !deadline.isOver(); ) {
             var length = length(reports, margin);
             control.fastForward(length, start.events());
@@ -79,13 +77,7 @@ final class FastForward {
             var now = reports;
             var why = change(now).or(() -> message(state));
             if (why.isEmpty() && margin.isPositive()) {
-                why =
-                        aboutToTimeOut(now)
-                                .map(
-                                        name ->
-                                                "the election timer of "
-                                                        + name
-                                                        + " is about to expire");
+                why = aboutToTimeOut(now).map(name -> "the election timer of " + name + " is about to expire");
             }
             if (why.isPresent()) {
                 return why.get();
@@ -98,12 +90,11 @@ final class FastForward {
     }
 
     private Duration length(Map<String, RaftStatusReport> reports, Duration margin) {
-        long left =
-                reports.values().stream()
-                        .filter(it -> start.pace() == ClockSpeed.HAND || hasElectionTimer(it))
-                        .mapToLong(it -> it.timing().left() - margin.toNanos())
-                        .min()
-                        .orElse(Long.MAX_VALUE);
+        long left = reports.values().stream()
+                .filter(it -> start.pace() == ClockSpeed.HAND || hasElectionTimer(it))
+                .mapToLong(it -> it.timing().left() - margin.toNanos())
+                .min()
+                .orElse(Long.MAX_VALUE);
         return Duration.ofNanos(Math.clamp(left, MIN_STEP.toNanos(), MAX_STEP.toNanos()));
     }
 
@@ -112,13 +103,12 @@ final class FastForward {
             return Optional.empty();
         }
         var known = start.messages().stream().map(MessageEvent::number).toList();
-        return Optional.of(
-                state.messages().stream()
-                        .filter(it -> !known.contains(it.number()))
-                        .filter(it -> state.pace() == ClockSpeed.HAND || !it.routine())
-                        .findFirst()
-                        .map(it -> it.link().from() + " sends " + it.kind())
-                        .orElse("a message was sent"));
+        return Optional.of(state.messages().stream()
+                .filter(it -> !known.contains(it.number()))
+                .filter(it -> state.pace() == ClockSpeed.HAND || !it.routine())
+                .findFirst()
+                .map(it -> it.link().from() + " sends " + it.kind())
+                .orElse("a message was sent"));
     }
 
     private Optional<String> change(Map<String, RaftStatusReport> reports) {
@@ -135,7 +125,6 @@ final class FastForward {
 
     static boolean hasElectionTimer(RaftStatusReport statusReport) {
         var role = statusReport.standing().office();
-        return role != RaftStatusReport.RaftRole.LEADER
-                && role != RaftStatusReport.RaftRole.LEARNER;
+        return role != RaftStatusReport.RaftRole.LEADER && role != RaftStatusReport.RaftRole.LEARNER;
     }
 }

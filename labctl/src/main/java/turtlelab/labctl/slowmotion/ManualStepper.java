@@ -22,11 +22,7 @@ import turtlelab.labctl.fault.relay.MessageEvent;
  * the same outcome every time.
  */
 record ManualStepper(
-        RelayControlClient control,
-        ClusterInspector inspector,
-        Clock time,
-        MoveLog moves,
-        boolean isVisible) {
+        RelayControlClient control, ClusterInspector inspector, Clock time, MoveLog moves, boolean isVisible) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -50,16 +46,10 @@ record ManualStepper(
         var left = selected;
         while (!left.isEmpty() && !deadline.isOver()) {
             // A challenge needs the effect of each single move.
-            happened.addAll(
-                    deliverTogether(
-                            moves.isEnabled() ? left.subList(0, 1) : oldestPerReceiver(left)));
-            left =
-                    matching(selector).stream()
-                            .filter(
-                                    it ->
-                                            scope == MessageSelector.Scope.UNTIL_IDLE
-                                                    || selected.contains(it))
-                            .toList();
+            happened.addAll(deliverTogether(moves.isEnabled() ? left.subList(0, 1) : oldestPerReceiver(left)));
+            left = matching(selector).stream()
+                    .filter(it -> scope == MessageSelector.Scope.UNTIL_IDLE || selected.contains(it))
+                    .toList();
         }
         if (!left.isEmpty()) {
             happened.add("Stopped after a minute: repeat the command for the other messages.");
@@ -74,17 +64,12 @@ record ManualStepper(
         return List.copyOf(oldest.values());
     }
 
-    private List<String> deliverTogether(List<MessageEvent> messages)
-            throws IOException, InterruptedException {
+    private List<String> deliverTogether(List<MessageEvent> messages) throws IOException, InterruptedException {
         var before = inspector.poll();
         var happened = new ArrayList<String>();
         for (var message : messages) {
             record(Move.Kind.DELIVER, message);
-            happened.add(
-                    outcome(
-                            message,
-                            control.deliverHeld(message.number(), isVisible),
-                            "delivered"));
+            happened.add(outcome(message, control.deliverHeld(message.number(), isVisible), "delivered"));
         }
         var numbers = messages.stream().map(MessageEvent::number).toList();
         var deadline = Deadline.in(DELIVERY_TIMEOUT, time);
@@ -100,20 +85,14 @@ record ManualStepper(
 
     private boolean haveArrived(List<MessageEvent> messages, Map<String, RaftStatusReport> before) {
         var now = inspector.poll();
-        return messages.stream()
-                .map(it -> it.link().to())
-                .allMatch(
-                        node -> {
-                            var then = before.get(node);
-                            var report = now.get(node);
-                            return then == null
-                                    || report == null
-                                    || report.arrivals() > then.arrivals();
-                        });
+        return messages.stream().map(it -> it.link().to()).allMatch(node -> {
+            var then = before.get(node);
+            var report = now.get(node);
+            return then == null || report == null || report.arrivals() > then.arrivals();
+        });
     }
 
-    List<String> drop(MessageSelector selector, MessageSelector.Scope scope)
-            throws IOException, InterruptedException {
+    List<String> drop(MessageSelector selector, MessageSelector.Scope scope) throws IOException, InterruptedException {
         var happened = new ArrayList<String>();
         for (var message : select(selector, scope)) {
             record(Move.Kind.DROP, message);
@@ -140,8 +119,7 @@ record ManualStepper(
     }
 
     private static String outcome(MessageEvent message, boolean done, String verb) {
-        return "Message %s was %s."
-                .formatted(SlowMotionMessages.describe(message), done ? verb : "no longer held");
+        return "Message %s was %s.".formatted(SlowMotionMessages.describe(message), done ? verb : "no longer held");
     }
 
     /** Expires the election timers in this order, or none if one of the nodes has no timer. */
@@ -150,9 +128,8 @@ record ManualStepper(
         for (var node : nodes) {
             var report = Optional.ofNullable(reports.get(node)).orElseThrow(() -> silent(node));
             if (!FastForward.hasElectionTimer(report)) {
-                throw TimeController.refusal(
-                        "%s is a %s, which starts no election: name a follower or a candidate"
-                                .formatted(node, report.standing().office().label()));
+                throw TimeController.refusal("%s is a %s, which starts no election: name a follower or a candidate"
+                        .formatted(node, report.standing().office().label()));
             }
         }
         var happened = new ArrayList<String>();
@@ -202,13 +179,11 @@ record ManualStepper(
         return control.state().held().stream().filter(selector::matches).toList();
     }
 
-    private List<String> changesSince(Map<String, RaftStatusReport> before)
-            throws IOException, InterruptedException {
+    private List<String> changesSince(Map<String, RaftStatusReport> before) throws IOException, InterruptedException {
         awaitIdle();
         var after = inspector.poll();
         return Stream.concat(
-                        RaftStatusDiff.ofRoles(before, after).stream(),
-                        RaftStatusDiff.ofLogs(before, after).stream())
+                        RaftStatusDiff.ofRoles(before, after).stream(), RaftStatusDiff.ofLogs(before, after).stream())
                 .map(it -> it + ".")
                 .toList();
     }
@@ -221,11 +196,8 @@ record ManualStepper(
             boolean wasSyncing = isSyncing();
             var before = control.state();
             time.pause(SETTLE_TIME);
-            busy =
-                    before.pace() == ClockSpeed.HAND
-                            && (wasSyncing
-                                    || isSyncing()
-                                    || control.state().events() != before.events());
+            busy = before.pace() == ClockSpeed.HAND
+                    && (wasSyncing || isSyncing() || control.state().events() != before.events());
         } while (busy && !deadline.isOver());
     }
 

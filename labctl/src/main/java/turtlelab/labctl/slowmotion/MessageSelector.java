@@ -5,8 +5,7 @@ import java.util.Optional;
 import turtlelab.labctl.fault.relay.MessageEvent;
 
 /** A filter for held messages. An empty list matches everything. */
-public record MessageSelector(
-        Optional<Long> number, List<String> from, List<String> to, List<String> kinds) {
+public record MessageSelector(Optional<Long> number, List<String> from, List<String> to, List<String> kinds) {
 
     /** How many of the matching messages a step takes. */
     public enum Scope {

@@ -33,10 +33,9 @@ public record Move(Kind kind, List<String> words, Map<String, NodeSummary> befor
     /** Numbers differ between runs, so a message is named by its link and kind. */
     static List<String> identify(MessageEvent message, List<MessageEvent> held) {
         var name = name(message);
-        long older =
-                held.stream()
-                        .filter(it -> name(it).equals(name) && it.number() < message.number())
-                        .count();
+        long older = held.stream()
+                .filter(it -> name(it).equals(name) && it.number() < message.number())
+                .count();
         return Stream.concat(name.stream(), Stream.of(String.valueOf(older))).toList();
     }
 
@@ -53,20 +52,20 @@ public record Move(Kind kind, List<String> words, Map<String, NodeSummary> befor
     public String describe() {
         return switch (kind) {
             case DELIVER, DROP ->
-                    "%s %s from %s to %s"
-                            .formatted(
-                                    kind == Kind.DROP ? "drop" : "deliver",
-                                    MessageKinds.toRpcName(words.get(2)),
-                                    words.get(0),
-                                    words.get(1));
+                "%s %s from %s to %s"
+                        .formatted(
+                                kind == Kind.DROP ? "drop" : "deliver",
+                                MessageKinds.toRpcName(words.get(2)),
+                                words.get(0),
+                                words.get(1));
             case TIMEOUT -> "time out " + words.getFirst();
             case NEXT -> "advance time";
             case COMMAND -> String.join(" ", words);
             case REQUEST ->
-                    words.stream()
-                            .dropWhile(it -> !it.matches("get|put|del"))
-                            .limit(2)
-                            .collect(Collectors.joining(" "));
+                words.stream()
+                        .dropWhile(it -> !it.matches("get|put|del"))
+                        .limit(2)
+                        .collect(Collectors.joining(" "));
             case END -> "stop";
         };
     }

@@ -32,8 +32,7 @@ public record MoveLog(Path file) {
 
     void add(Move move) throws IOException {
         if (Files.size(file) < MAX_BYTES) {
-            Files.writeString(
-                    file, Mapper.JSON.writeValueAsString(move) + "\n", StandardOpenOption.APPEND);
+            Files.writeString(file, Mapper.JSON.writeValueAsString(move) + "\n", StandardOpenOption.APPEND);
         }
     }
 

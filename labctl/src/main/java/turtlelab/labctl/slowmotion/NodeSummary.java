@@ -13,21 +13,15 @@ import turtlelab.labctl.fault.relay.MessageEvent;
  *
  * @param read whether a read waits at a leader that has been replaced
  */
-public record NodeSummary(
-        String role, String vote, String response, String log, String commit, String read) {
-    static Map<String, NodeSummary> ofAll(
-            Map<String, RaftStatusReport> reports, List<MessageEvent> held) {
-        long latest =
-                reports.values().stream().mapToLong(it -> it.standing().term()).max().orElse(0);
+public record NodeSummary(String role, String vote, String response, String log, String commit, String read) {
+    static Map<String, NodeSummary> ofAll(Map<String, RaftStatusReport> reports, List<MessageEvent> held) {
+        long latest = reports.values().stream()
+                .mapToLong(it -> it.standing().term())
+                .max()
+                .orElse(0);
         var all = new TreeMap<String, NodeSummary>();
-        reports.forEach(
-                (name, report) ->
-                        all.put(
-                                name,
-                                of(
-                                        report,
-                                        describeResponse(name, held),
-                                        report.standing().term() < latest)));
+        reports.forEach((name, report) -> all.put(
+                name, of(report, describeResponse(name, held), report.standing().term() < latest)));
         return all;
     }
 
@@ -36,14 +30,13 @@ public record NodeSummary(
         var entries = report.log().entries();
         return new NodeSummary(
                 "is a %s in term %d".formatted(state.office().label(), state.term()),
-                state.vote().isEmpty()
-                        ? "knows of no vote"
-                        : "remembers its vote for " + report.nameOf(state.vote()),
+                state.vote().isEmpty() ? "knows of no vote" : "remembers its vote for " + report.nameOf(state.vote()),
                 response,
                 entries.isEmpty()
                         ? "has no entry"
                         : "ends its log at index %d, term %d"
-                                .formatted(report.log().last(), entries.getLast().term()),
+                                .formatted(
+                                        report.log().last(), entries.getLast().term()),
                 "has the commit index " + report.log().commit(),
                 isStale && report.confirmingRead()
                         ? "holds the read until a majority confirms that it leads"
@@ -51,22 +44,15 @@ public record NodeSummary(
     }
 
     private static String describeResponse(String node, List<MessageEvent> held) {
-        var refused =
-                held.stream()
-                        .filter(
-                                it ->
-                                        it.link().from().equals(node)
-                                                && it.kind().endsWith("-refused"))
-                        .map(
-                                it ->
-                                        "the %s of %s"
-                                                .formatted(
-                                                        MessageKinds.toRpcName(
-                                                                it.kind().replace("-refused", "")),
-                                                        it.link().to()))
-                        .distinct()
-                        .sorted()
-                        .toList();
+        var refused = held.stream()
+                .filter(it -> it.link().from().equals(node) && it.kind().endsWith("-refused"))
+                .map(it -> "the %s of %s"
+                        .formatted(
+                                MessageKinds.toRpcName(it.kind().replace("-refused", "")),
+                                it.link().to()))
+                .distinct()
+                .sorted()
+                .toList();
         return refused.isEmpty() ? "agrees" : "refuses " + String.join(" and ", refused);
     }
 

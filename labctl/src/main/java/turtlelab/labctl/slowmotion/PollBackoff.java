@@ -8,7 +8,6 @@ public record PollBackoff(Duration shortest, Duration longest) {
 
     /** The pause after a poll that took this long. */
     public Duration after(Duration poll) {
-        return Duration.ofNanos(
-                Math.clamp(FACTOR * poll.toNanos(), shortest.toNanos(), longest.toNanos()));
+        return Duration.ofNanos(Math.clamp(FACTOR * poll.toNanos(), shortest.toNanos(), longest.toNanos()));
     }
 }

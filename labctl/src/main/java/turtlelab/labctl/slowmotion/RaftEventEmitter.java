@@ -96,12 +96,10 @@ final class RaftEventEmitter {
             role = seen;
             listener.accept(seen);
         }
-        boolean hasTimer =
-                seen.role() != LabEvent.RaftRole.LEADER && seen.role() != LabEvent.RaftRole.LEARNER;
+        boolean hasTimer = seen.role() != LabEvent.RaftRole.LEADER && seen.role() != LabEvent.RaftRole.LEARNER;
         if (hasTimer && (slowed ? slowTimers : timers).tryAcquire(now)) {
             var timing = report.timing();
-            listener.accept(
-                    new LabEvent.Patience(node, millis(timing.left()), millis(timing.length())));
+            listener.accept(new LabEvent.Patience(node, millis(timing.left()), millis(timing.length())));
         }
         if (wantsLog) {
             boolean whole = fullLogs.tryAcquire(now);
@@ -111,16 +109,10 @@ final class RaftEventEmitter {
     }
 
     private void emitProgress(RaftStatusReport report, boolean evenIfUnchanged) {
-        var now =
-                report.peers().stream()
-                        .map(
-                                it ->
-                                        new LabEvent.PeerIndexes(
-                                                name(it.id(), report).orElseThrow(),
-                                                it.next(),
-                                                it.match()))
-                        .sorted(Comparator.comparing(LabEvent.PeerIndexes::name))
-                        .toList();
+        var now = report.peers().stream()
+                .map(it -> new LabEvent.PeerIndexes(name(it.id(), report).orElseThrow(), it.next(), it.match()))
+                .sorted(Comparator.comparing(LabEvent.PeerIndexes::name))
+                .toList();
         if (!now.isEmpty() && (evenIfUnchanged || !now.equals(peers))) {
             listener.accept(new LabEvent.Progress(node, now));
         }
@@ -144,19 +136,16 @@ final class RaftEventEmitter {
     }
 
     private void emitLog(RaftStatusReport.LogTail log, boolean whole) {
-        var fresh =
-                log.entries().stream()
-                        .map(it -> new LabEvent.Entry(it.index(), it.term(), it.kind(), it.key()))
-                        .toList();
+        var fresh = log.entries().stream()
+                .map(it -> new LabEvent.Entry(it.index(), it.term(), it.kind(), it.key()))
+                .toList();
         busy = !tail.isEmpty() && fresh.size() >= RaftStatusReport.BURST_ENTRIES;
         updateTail(fresh, log.last());
         var now = List.of(log.last(), log.commit(), log.applied());
         if (whole || !fresh.isEmpty() || !now.equals(indexes)) {
             indexes = now;
             var entries = whole ? List.copyOf(tail.values()) : fresh;
-            listener.accept(
-                    new LabEvent.Log(
-                            node, Optional.of(log.last()), log.commit(), log.applied(), entries));
+            listener.accept(new LabEvent.Log(node, Optional.of(log.last()), log.commit(), log.applied(), entries));
         }
     }
 

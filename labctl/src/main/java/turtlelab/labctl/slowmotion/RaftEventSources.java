@@ -17,8 +17,7 @@ public final class RaftEventSources {
      * @param lab gives the lab as it is now
      * @param onFailedCall is told a node whose count of failed calls is new
      */
-    public static List<LabEventSource> sources(
-            Supplier<LiveLab> lab, Consumer<String> onFailedCall) {
+    public static List<LabEventSource> sources(Supplier<LiveLab> lab, Consumer<String> onFailedCall) {
         return List.of(new RaftStatusSource(lab, onFailedCall), new RelaySource(lab));
     }
 

@@ -12,16 +12,14 @@ final class RaftStatusDiff {
 
     private RaftStatusDiff() {}
 
-    static List<String> ofRoles(
-            Map<String, RaftStatusReport> before, Map<String, RaftStatusReport> after) {
+    static List<String> ofRoles(Map<String, RaftStatusReport> before, Map<String, RaftStatusReport> after) {
         return Stream.concat(
                         of(before, after, RaftStatusDiff::role).stream(),
                         of(before, after, RaftStatusDiff::vote).stream())
                 .toList();
     }
 
-    static List<String> ofLogs(
-            Map<String, RaftStatusReport> before, Map<String, RaftStatusReport> after) {
+    static List<String> ofLogs(Map<String, RaftStatusReport> before, Map<String, RaftStatusReport> after) {
         return of(before, after, RaftStatusDiff::log);
     }
 
@@ -30,14 +28,13 @@ final class RaftStatusDiff {
             Map<String, RaftStatusReport> after,
             Function<RaftStatusReport, String> describe) {
         var changes = new ArrayList<String>();
-        after.forEach(
-                (name, now) -> {
-                    var then = before.get(name);
-                    var clause = describe.apply(now);
-                    if (then != null && !clause.isEmpty() && !clause.equals(describe.apply(then))) {
-                        changes.add(name + " " + clause);
-                    }
-                });
+        after.forEach((name, now) -> {
+            var then = before.get(name);
+            var clause = describe.apply(now);
+            if (then != null && !clause.isEmpty() && !clause.equals(describe.apply(then))) {
+                changes.add(name + " " + clause);
+            }
+        });
         return changes;
     }
 
@@ -49,9 +46,9 @@ final class RaftStatusDiff {
             case CANDIDATE -> "is a candidate in term " + term;
             case ASKING -> "starts a pre-vote for term " + (term + 1);
             case FOLLOWER, LEARNER ->
-                    state.leader().isEmpty()
-                            ? "knows no leader in term " + term
-                            : "follows " + report.nameOf(state.leader()) + " in term " + term;
+                state.leader().isEmpty()
+                        ? "knows no leader in term " + term
+                        : "follows " + report.nameOf(state.leader()) + " in term " + term;
         };
     }
 

@@ -48,14 +48,11 @@ final class RaftStatusSource implements LabEventSource {
                     if (!threads.containsKey(node) && InspectorConnection.isAvailable(now, node)) {
                         var emitter = new RaftEventEmitter(node.name(), names, listener);
                         Runnable work = () -> followNode(now, node, emitter);
-                        threads.put(node, Thread.ofVirtual().name("raft-inspector").start(work));
+                        threads.put(
+                                node, Thread.ofVirtual().name("raft-inspector").start(work));
                     }
                 }
-                now.time()
-                        .pause(
-                                now.driver() instanceof MachineDriver
-                                        ? SSH_SCAN_INTERVAL
-                                        : SCAN_INTERVAL);
+                now.time().pause(now.driver() instanceof MachineDriver ? SSH_SCAN_INTERVAL : SCAN_INTERVAL);
             }
         } finally {
             threads.values().forEach(Thread::interrupt);
@@ -70,8 +67,7 @@ final class RaftStatusSource implements LabEventSource {
                 inspector.send(emitter.nextRequest(began));
                 var status = await(inspector);
                 var latency = lab.time().since(began);
-                emitter.emit(
-                        status, lab.time().nanos(), lab.faultDaemon().pace() != ClockSpeed.FULL);
+                emitter.emit(status, lab.time().nanos(), lab.faultDaemon().pace() != ClockSpeed.FULL);
                 compare(node, before, status);
                 before = Optional.of(status);
                 lab.time().pause(new PollBackoff(emitter.pause(), MAX_PAUSE).after(latency));

@@ -24,8 +24,7 @@ import turtlelab.labctl.lab.LiveLab;
 record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
 
     private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
-    private static final PollBackoff BACKOFF =
-            new PollBackoff(Duration.ofMillis(50), SLOW_INTERVAL);
+    private static final PollBackoff BACKOFF = new PollBackoff(Duration.ofMillis(50), SLOW_INTERVAL);
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
@@ -49,10 +48,7 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
         }
     }
 
-    private void emit(
-            TrafficObserver.Update traffic,
-            Map<Long, MessageEvent> held,
-            Consumer<LabEvent> listener) {
+    private void emit(TrafficObserver.Update traffic, Map<Long, MessageEvent> held, Consumer<LabEvent> listener) {
         var nodes = lab.get().lab().nodes().stream().map(NodeSpec::name).toList();
         Predicate<RelayLink> isOurs = it -> nodes.contains(it.from()) && nodes.contains(it.to());
         for (var message : traffic.messages()) {
@@ -65,10 +61,7 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
         }
         traffic.flows().stream()
                 .filter(it -> isOurs.test(it.link()))
-                .map(
-                        it ->
-                                new LabEvent.Flow(
-                                        it.link().from(), it.link().to(), it.kinds(), it.bytes()))
+                .map(it -> new LabEvent.Flow(it.link().from(), it.link().to(), it.kinds(), it.bytes()))
                 .forEach(listener);
     }
 
@@ -82,8 +75,7 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
                 message.index(),
                 message.entries(),
                 message.sent(),
-                Optional.of(message.arrives())
-                        .filter(_ -> message.fate() == MessageEvent.Status.PASSED),
+                Optional.of(message.arrives()).filter(_ -> message.fate() == MessageEvent.Status.PASSED),
                 LabEvent.Delivery.valueOf(message.fate().name()),
                 message.fields());
     }

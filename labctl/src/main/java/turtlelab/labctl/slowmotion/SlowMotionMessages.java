@@ -24,18 +24,15 @@ public record SlowMotionMessages(LiveLab lab) {
     /** Why this lab's engine, driver or relay mode rules out slow motion. */
     public Optional<String> unsupportedReason() {
         if (lab.lab().engine() != Engine.TURTLED) {
-            return Optional.of(
-                    "Only turtled can be slowed down: `labctl up --engine turtled`." + VIEW_HINT);
+            return Optional.of("Only turtled can be slowed down: `labctl up --engine turtled`." + VIEW_HINT);
         }
         if (!isPossibleOn(lab.driver())) {
-            return Optional.of(
-                    "Only the turtles of the drivers local and netns share a clock that can be"
-                            + " slowed down: `labctl up --driver local`."
-                            + VIEW_HINT);
+            return Optional.of("Only the turtles of the drivers local and netns share a clock that can be"
+                    + " slowed down: `labctl up --driver local`."
+                    + VIEW_HINT);
         }
         if (lab.faultDaemon().relayMode().orElse(RelayMode.NONE) == RelayMode.NONE) {
-            return Optional.of(
-                    "Slow motion needs the relay: `labctl up --relay peers && labctl restart`.");
+            return Optional.of("Slow motion needs the relay: `labctl up --relay peers && labctl restart`.");
         }
         return Optional.empty();
     }
@@ -56,8 +53,7 @@ public record SlowMotionMessages(LiveLab lab) {
             return headline(clockSpeed);
         }
         if (lab.lab().tls()) {
-            return headline(clockSpeed)
-                    + " Messages are encrypted, so they pass unseen and at once.";
+            return headline(clockSpeed) + " Messages are encrypted, so they pass unseen and at once.";
         }
         return headline(clockSpeed)
                 + (clockSpeed == ClockSpeed.HAND
@@ -70,12 +66,10 @@ public record SlowMotionMessages(LiveLab lab) {
         if (clockSpeed == ClockSpeed.FULL) {
             return List.of();
         }
-        var lease =
-                clockSpeed == ClockSpeed.HAND
-                        ? "No lease expires meanwhile."
-                        : "A lease of 10 s now lasts %d s."
-                                .formatted(
-                                        clockSpeed.toHostTime(Duration.ofSeconds(10)).toSeconds());
+        var lease = clockSpeed == ClockSpeed.HAND
+                ? "No lease expires meanwhile."
+                : "A lease of 10 s now lasts %d s."
+                        .formatted(clockSpeed.toHostTime(Duration.ofSeconds(10)).toSeconds());
         return List.of(
                 "`labctl ctl` waits longer. etcdctl gives up after 5 s: add --command-timeout 10m.",
                 "A write that timed out may still be applied.",

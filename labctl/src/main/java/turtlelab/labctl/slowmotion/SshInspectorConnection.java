@@ -27,8 +27,7 @@ import turtlelab.drivers.machine.SshShell;
  */
 final class SshInspectorConnection implements InspectorConnection {
 
-    private static final String FORWARD =
-            "systemctl is-active --quiet turtled && exec turtled lab-switch \"$0\" -";
+    private static final String FORWARD = "systemctl is-active --quiet turtled && exec turtled lab-switch \"$0\" -";
 
     private final Process ssh;
     private Future<String> response = CompletableFuture.completedFuture("no request was sent");
@@ -45,24 +44,17 @@ final class SshInspectorConnection implements InspectorConnection {
     @Override
     public void send(String request) throws IOException {
         ssh.outputWriter(UTF_8).append(request).append('\n').flush();
-        var read =
-                new FutureTask<>(
-                        () ->
-                                Objects.requireNonNullElse(
-                                        ssh.inputReader(UTF_8).readLine(), "connection closed"));
+        var read = new FutureTask<>(
+                () -> Objects.requireNonNullElse(ssh.inputReader(UTF_8).readLine(), "connection closed"));
         response = read;
-        Thread.ofPlatform()
-                .daemon()
-                .name("raft-inspector-ssh")
-                .start(read); // a pipe has no read timeout
+        Thread.ofPlatform().daemon().name("raft-inspector-ssh").start(read); // a pipe has no read timeout
     }
 
     @Override
     public RaftStatusReport receive(Duration timeout) throws IOException {
         try {
             return ControlConnection.parse(
-                    response.get(timeout.toMillis(), TimeUnit.MILLISECONDS),
-                    RaftStatusReport.class);
+                    response.get(timeout.toMillis(), TimeUnit.MILLISECONDS), RaftStatusReport.class);
         } catch (TimeoutException _) {
             throw new SocketTimeoutException("no response within " + timeout.toSeconds() + " s");
         } catch (ExecutionException e) {

@@ -72,20 +72,14 @@ public record TimeController(LiveLab lab, boolean isVisible) {
             lab.faultDaemon().ensureRunning();
             return;
         }
-        var obstacle =
-                new SlowMotionMessages(lab)
-                        .unsupportedReason()
-                        .filter(_ -> clockSpeed != ClockSpeed.FULL);
+        var obstacle = new SlowMotionMessages(lab).unsupportedReason().filter(_ -> clockSpeed != ClockSpeed.FULL);
         if (obstacle.isPresent()) {
             throw refusal(obstacle.get());
         }
-        call(
-                control -> {
-                    control.set(
-                            clockSpeed,
-                            clockSpeed == ClockSpeed.FULL ? Duration.ZERO : maxMessageDelay());
-                    return clockSpeed;
-                });
+        call(control -> {
+            control.set(clockSpeed, clockSpeed == ClockSpeed.FULL ? Duration.ZERO : maxMessageDelay());
+            return clockSpeed;
+        });
     }
 
     private Duration maxMessageDelay() throws IOException {
@@ -101,16 +95,14 @@ public record TimeController(LiveLab lab, boolean isVisible) {
     /** Advances time to the next event. */
     public List<String> next() throws InterruptedException {
         if (lab.faultDaemon().pace() == ClockSpeed.FULL) {
-            throw refusal(
-                    "time runs at normal speed: run `labctl time manual` or `labctl time 0.1x`");
+            throw refusal("time runs at normal speed: run `labctl time manual` or `labctl time 0.1x`");
         }
         recordMove(Move.Kind.NEXT, List.of());
-        return call(
-                control -> {
-                    try (var inspector = ClusterInspector.of(lab)) {
-                        return List.of(new FastForward(control, inspector::poll, lab.time()).run());
-                    }
-                });
+        return call(control -> {
+            try (var inspector = ClusterInspector.of(lab)) {
+                return List.of(new FastForward(control, inspector::poll, lab.time()).run());
+            }
+        });
     }
 
     /** Delivers this message, or else the oldest; returns when it has arrived. */
@@ -119,15 +111,13 @@ public record TimeController(LiveLab lab, boolean isVisible) {
     }
 
     /** Delivers the selected messages, to each node the oldest first. */
-    public List<String> deliver(MessageSelector selector, MessageSelector.Scope scope)
-            throws InterruptedException {
+    public List<String> deliver(MessageSelector selector, MessageSelector.Scope scope) throws InterruptedException {
         requireManual();
         return step(it -> it.deliver(selector, scope));
     }
 
     /** Drops the selected messages. */
-    public List<String> drop(MessageSelector selector, MessageSelector.Scope scope)
-            throws InterruptedException {
+    public List<String> drop(MessageSelector selector, MessageSelector.Scope scope) throws InterruptedException {
         requireManual();
         return step(it -> it.drop(selector, scope));
     }
@@ -144,12 +134,10 @@ public record TimeController(LiveLab lab, boolean isVisible) {
     /** Notes a move that is about to be made, if this is a challenge. */
     public void recordMove(Move.Kind kind, List<String> words) throws InterruptedException {
         if (new MoveLog(lab.folder().moves()).isEnabled()) {
-            var _ =
-                    step(
-                            it -> {
-                                it.record(kind, words);
-                                return words;
-                            });
+            var _ = step(it -> {
+                it.record(kind, words);
+                return words;
+            });
         }
     }
 
@@ -164,23 +152,21 @@ public record TimeController(LiveLab lab, boolean isVisible) {
      */
     public void electFirst(String node, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
-        var _ =
-                deadline.await(
-                        ELECTION_POLL,
-                        () -> Files.exists(new LabSocket(lab.faultDaemon().path()).file()));
-        call(
-                control -> {
-                    control.set(ClockSpeed.HUNDREDTH, Duration.ZERO);
-                    var retry = Deadline.in(Duration.ZERO, lab.time());
-                    while (!deadline.isOver() && !campaign(node, retry.isOver())) {
-                        if (retry.isOver()) {
-                            retry = Deadline.in(PRE_VOTE_INTERVAL, lab.time());
-                        }
-                        lab.time().pause(ELECTION_POLL);
-                    }
-                    control.set(ClockSpeed.FULL, Duration.ZERO);
-                    return node;
-                });
+        var _ = deadline.await(
+                ELECTION_POLL,
+                () -> Files.exists(new LabSocket(lab.faultDaemon().path()).file()));
+        call(control -> {
+            control.set(ClockSpeed.HUNDREDTH, Duration.ZERO);
+            var retry = Deadline.in(Duration.ZERO, lab.time());
+            while (!deadline.isOver() && !campaign(node, retry.isOver())) {
+                if (retry.isOver()) {
+                    retry = Deadline.in(PRE_VOTE_INTERVAL, lab.time());
+                }
+                lab.time().pause(ELECTION_POLL);
+            }
+            control.set(ClockSpeed.FULL, Duration.ZERO);
+            return node;
+        });
     }
 
     /**
@@ -189,12 +175,10 @@ public record TimeController(LiveLab lab, boolean isVisible) {
      */
     private boolean campaign(String node, boolean mayRepeat) {
         try (var inspector = ClusterInspector.of(lab)) {
-            var role =
-                    Optional.ofNullable(inspector.poll().get(node))
-                            .map(it -> it.standing().office())
-                            .orElse(RaftStatusReport.RaftRole.CANDIDATE);
-            if (role == RaftStatusReport.RaftRole.FOLLOWER
-                    || (mayRepeat && role == RaftStatusReport.RaftRole.ASKING)) {
+            var role = Optional.ofNullable(inspector.poll().get(node))
+                    .map(it -> it.standing().office())
+                    .orElse(RaftStatusReport.RaftRole.CANDIDATE);
+            if (role == RaftStatusReport.RaftRole.FOLLOWER || (mayRepeat && role == RaftStatusReport.RaftRole.ASKING)) {
                 var _ = inspector.expireTimer(node);
             }
             return role == RaftStatusReport.RaftRole.LEADER;
@@ -204,18 +188,12 @@ public record TimeController(LiveLab lab, boolean isVisible) {
     }
 
     private <T> T step(Step<T> step) throws InterruptedException {
-        return call(
-                control -> {
-                    try (var inspector = ClusterInspector.of(lab)) {
-                        return step.on(
-                                new ManualStepper(
-                                        control,
-                                        inspector,
-                                        lab.time(),
-                                        new MoveLog(lab.folder().moves()),
-                                        isVisible));
-                    }
-                });
+        return call(control -> {
+            try (var inspector = ClusterInspector.of(lab)) {
+                return step.on(new ManualStepper(
+                        control, inspector, lab.time(), new MoveLog(lab.folder().moves()), isVisible));
+            }
+        });
     }
 
     private void requireManual() {
@@ -235,13 +213,10 @@ public record TimeController(LiveLab lab, boolean isVisible) {
             }
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    ("the lab's fault daemon, which controls its clock, does not respond (%s): run"
-                                    + " `%s`")
+                    ("the lab's fault daemon, which controls its clock, does not respond (%s): run" + " `%s`")
                             .formatted(
                                     IoErrors.describe(e),
-                                    lab.faultDaemon().isRunning()
-                                            ? "labctl down && labctl up"
-                                            : "labctl up"),
+                                    lab.faultDaemon().isRunning() ? "labctl down && labctl up" : "labctl up"),
                     e);
         }
     }

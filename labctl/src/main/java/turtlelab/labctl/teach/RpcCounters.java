@@ -23,14 +23,12 @@ public final class RpcCounters {
 
     /** The RPCs since the previous scrape that had counters; none for the first. */
     public Map<Rpc, Long> countNew(String metrics) {
-        var now =
-                new TreeMap<Rpc, Long>(Comparator.comparing(Rpc::method).thenComparing(Rpc::code));
+        var now = new TreeMap<Rpc, Long>(Comparator.comparing(Rpc::method).thenComparing(Rpc::code));
         for (var sample : MetricSample.parse(metrics, METRIC)) {
-            var rpc =
-                    new Rpc(
-                            sample.label("grpc_method"),
-                            sample.label("grpc_code"),
-                            sample.label("grpc_type").equals("unary"));
+            var rpc = new Rpc(
+                    sample.label("grpc_method"),
+                    sample.label("grpc_code"),
+                    sample.label("grpc_type").equals("unary"));
             now.merge(rpc, (long) sample.value(), Long::sum);
         }
         if (now.isEmpty()) {

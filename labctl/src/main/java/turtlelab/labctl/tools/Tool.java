@@ -6,13 +6,7 @@ import turtlelab.drivers.exec.LabException;
 
 /** A project whose releases labctl can install. */
 public enum Tool {
-    ETCD(
-            "etcd",
-            "https://github.com/etcd-io/etcd/releases/download",
-            "3.5.30",
-            "3.4.45",
-            "3.6.13",
-            "3.7.1"),
+    ETCD("etcd", "https://github.com/etcd-io/etcd/releases/download", "3.5.30", "3.4.45", "3.6.13", "3.7.1"),
     KUBERNETES("kube-apiserver", "https://dl.k8s.io/release", "1.34.3");
 
     private static final List<String> KUBERNETES_PROGRAMS =
@@ -53,14 +47,12 @@ public enum Tool {
      */
     List<ReleaseFile> files(String version, String os, String arch) {
         if (this == ETCD) {
-            var archive =
-                    "v%1$s/etcd-v%1$s-%2$s-%3$s.%4$s"
-                            .formatted(version, os, arch, os.equals("linux") ? "tar.gz" : "zip");
+            var archive = "v%1$s/etcd-v%1$s-%2$s-%3$s.%4$s"
+                    .formatted(version, os, arch, os.equals("linux") ? "tar.gz" : "zip");
             return List.of(new ReleaseFile(archive, "v" + version + "/SHA256SUMS"));
         }
         if (!os.equals("linux")) {
-            throw LabException.invalid(
-                    "kube-apiserver is released for Linux only: use a Linux machine");
+            throw LabException.invalid("kube-apiserver is released for Linux only: use a Linux machine");
         }
         return KUBERNETES_PROGRAMS.stream()
                 .map(it -> "v%s/bin/linux/%s/%s".formatted(version, arch, it))

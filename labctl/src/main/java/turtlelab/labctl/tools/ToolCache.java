@@ -15,16 +15,14 @@ import turtlelab.drivers.exec.FileTree;
 /** The user's folder of installed releases, each in a folder such as {@code etcd-3.5.30}. */
 public record ToolCache(Path path) {
     private static final Comparator<ToolVersion> NEWEST_FIRST =
-            Comparator.comparing(ToolVersion::tool)
-                    .thenComparing(ToolCache::sortKey, Comparator.reverseOrder());
+            Comparator.comparing(ToolVersion::tool).thenComparing(ToolCache::sortKey, Comparator.reverseOrder());
 
     /** The folder beside that of the downloaded JDK. */
     public static ToolCache of(Map<String, String> environment) {
         var chosen = environment.getOrDefault("XDG_CACHE_HOME", "");
         var home = environment.getOrDefault("HOME", System.getProperty("user.home"));
         return new ToolCache(
-                (chosen.startsWith("/") ? Path.of(chosen) : Path.of(home, ".cache"))
-                        .resolve("turtlelab/tools"));
+                (chosen.startsWith("/") ? Path.of(chosen) : Path.of(home, ".cache")).resolve("turtlelab/tools"));
     }
 
     /** The installed releases, the newest of each tool first. */

@@ -33,18 +33,12 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
      * @throws LabException if it fails, which leaves nothing installed
      */
     public boolean install(ToolVersion release, String from) throws InterruptedException {
-        var files =
-                release.tool()
-                        .files(
-                                release.version(),
-                                os(System.getProperty("os.name")),
-                                arch(System.getProperty("os.arch")));
+        var files = release.tool()
+                .files(release.version(), os(System.getProperty("os.name")), arch(System.getProperty("os.arch")));
         var source = from.isEmpty() ? environment.getOrDefault(MIRROR, "") : from;
-        var args =
-                new ArrayList<>(
-                        List.of(
-                                ToolCache.of(environment).folder(release).toString(),
-                                release.tool().program()));
+        var args = new ArrayList<>(List.of(
+                ToolCache.of(environment).folder(release).toString(),
+                release.tool().program()));
         for (var file : files) {
             args.addAll(locate(release.tool(), file, source));
         }
@@ -60,26 +54,19 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
      */
     private static List<String> locate(Tool tool, Tool.ReleaseFile file, String source) {
         if (source.isEmpty() || source.matches("https?://.+")) {
-            var base =
-                    (source.isEmpty() ? tool.releaseUrl() : source).replaceFirst("/+$", "") + "/";
+            var base = (source.isEmpty() ? tool.releaseUrl() : source).replaceFirst("/+$", "") + "/";
             return List.of(base + file.path(), base + file.checksums());
         }
         var local = Path.of(source);
         if (!Files.isDirectory(local) && (tool != Tool.ETCD || !Files.exists(local))) {
-            throw LabException.invalid(
-                    "%s is neither a URL, a folder nor etcd's archive".formatted(source));
+            throw LabException.invalid("%s is neither a URL, a folder nor etcd's archive".formatted(source));
         }
         var found =
-                (Files.isDirectory(local)
-                                ? local.resolve(Path.of(file.path()).getFileName())
-                                : local)
-                        .toAbsolutePath();
+                (Files.isDirectory(local) ? local.resolve(Path.of(file.path()).getFileName()) : local).toAbsolutePath();
         var checksums = found.resolveSibling(Path.of(file.checksums()).getFileName());
         return List.of(
                 found.toString(),
-                Files.exists(checksums)
-                        ? checksums.toString()
-                        : tool.releaseUrl() + "/" + file.checksums());
+                Files.exists(checksums) ? checksums.toString() : tool.releaseUrl() + "/" + file.checksums());
     }
 
     private int run(List<String> args) throws InterruptedException {
@@ -91,9 +78,8 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
                         Files.copy(Objects.requireNonNull(script, name), folder.resolve(name));
                     }
                 }
-                var command =
-                        new ArrayList<>(
-                                List.of("/bin/sh", folder.resolve(SCRIPTS.getFirst()).toString()));
+                var command = new ArrayList<>(
+                        List.of("/bin/sh", folder.resolve(SCRIPTS.getFirst()).toString()));
                 command.addAll(args);
                 return new LocalShell(Duration.ZERO)
                         .attach(ShellCommand.of(command).with(environment), streams);
@@ -124,7 +110,6 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
 
     private static LabException unsupported(String platform) {
         return LabException.invalid(
-                "there is no release for %s: build the program, and put it on the PATH"
-                        .formatted(platform));
+                "there is no release for %s: build the program, and put it on the PATH".formatted(platform));
     }
 }

@@ -30,13 +30,10 @@ public record ToolVersion(Tool tool, String version) {
             throw LabException.invalid(
                     namesEtcd(text)
                             ? "'%s' is not a version: write etcd@3.6 or etcd@3.5.30".formatted(text)
-                            : "'%s' is not a tool: write etcd@3.6, etcd@3.5.30 or kubernetes"
-                                    .formatted(text));
+                            : "'%s' is not a tool: write etcd@3.6, etcd@3.5.30 or kubernetes".formatted(text));
         }
-        var parsed =
-                new ToolVersion(
-                        Tool.valueOf(parts.group(1).toUpperCase(Locale.ROOT)),
-                        Objects.requireNonNullElse(parts.group(2), ""));
+        var parsed = new ToolVersion(
+                Tool.valueOf(parts.group(1).toUpperCase(Locale.ROOT)), Objects.requireNonNullElse(parts.group(2), ""));
         if (parsed.tool == Tool.ETCD && !parsed.version.matches("|3\\.[4-7](\\..*)?")) {
             throw LabException.invalid(text + ": labs support etcd 3.4 to 3.7");
         }
@@ -58,12 +55,9 @@ public record ToolVersion(Tool tool, String version) {
                 tool.releases().stream()
                         .filter(this::includes)
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        LabException.invalid(
-                                                ("labctl knows no release of %1$s: name a patch"
-                                                                + " version, such as %1$s.0")
-                                                        .formatted(this))));
+                        .orElseThrow(() -> LabException.invalid(
+                                ("labctl knows no release of %1$s: name a patch" + " version, such as %1$s.0")
+                                        .formatted(this))));
     }
 
     @Override

@@ -27,9 +27,8 @@ class LabctlAotTrainingIT {
     void theLauncherLeavesACacheForTheJarOfThisBuild() throws Exception {
         var cache = Path.of("target/labctl.aot");
         Files.deleteIfExists(Path.of(cache + ".failed"));
-        var start =
-                ShellCommand.of(Path.of("bin/labctl").toAbsolutePath().toString(), "--version")
-                        .with(Map.of("TURTLE_AOT", "wait"));
+        var start = ShellCommand.of(Path.of("bin/labctl").toAbsolutePath().toString(), "--version")
+                .with(Map.of("TURTLE_AOT", "wait"));
 
         var output = new LocalShell(Duration.ofMinutes(6)).run(start);
 

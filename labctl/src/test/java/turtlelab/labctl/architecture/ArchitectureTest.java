@@ -10,21 +10,20 @@ import turtlelab.common.architecture.PackageLayers;
 /** Tests the allowed dependencies between labctl's packages. */
 class ArchitectureTest implements LayeringRules {
 
-    private static final PackageLayers LAYERS =
-            PackageLayers.of(
-                    "turtlelab.labctl.",
-                    List.of("aot"),
-                    List.of("cli"),
-                    List.of("teach"),
-                    List.of("slowmotion"),
-                    List.of("bench", "check", "compare", "doctor", "install", "quorum"),
-                    List.of("dns", "discovery", "join", "auto"),
-                    List.of("provider"),
-                    List.of("fault"),
-                    List.of("lab"),
-                    List.of("client", "cert", "tools"),
-                    List.of("setting"),
-                    List.of("render"));
+    private static final PackageLayers LAYERS = PackageLayers.of(
+            "turtlelab.labctl.",
+            List.of("aot"),
+            List.of("cli"),
+            List.of("teach"),
+            List.of("slowmotion"),
+            List.of("bench", "check", "compare", "doctor", "install", "quorum"),
+            List.of("dns", "discovery", "join", "auto"),
+            List.of("provider"),
+            List.of("fault"),
+            List.of("lab"),
+            List.of("client", "cert", "tools"),
+            List.of("setting"),
+            List.of("render"));
 
     @Override
     public PackageLayers layers() {
@@ -33,8 +32,7 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void onlyBenchAndAotTrainingUseGrpc() {
-        LAYERS.only(List.of("bench", "aot"), "turtlelab.api..", "io.grpc..")
-                .check(LAYERS.classes());
+        LAYERS.only(List.of("bench", "aot"), "turtlelab.api..", "io.grpc..").check(LAYERS.classes());
     }
 
     @Test

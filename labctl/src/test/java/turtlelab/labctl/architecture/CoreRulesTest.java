@@ -21,23 +21,20 @@ class CoreRulesTest {
 
     @BeforeAll
     static void readSources() throws IOException {
-        var modules =
-                List.of(
-                        "common",
-                        "features",
-                        "labctl",
-                        "labctl/checker",
-                        "labctl/classroom",
-                        "labctl/drivers",
-                        "labctl/etcdctl",
-                        "labctl/junit");
+        var modules = List.of(
+                "common",
+                "features",
+                "labctl",
+                "labctl/checker",
+                "labctl/classroom",
+                "labctl/drivers",
+                "labctl/etcdctl",
+                "labctl/junit");
         for (var module : modules) {
             var root = Path.of("..", module, "src/main/java/turtlelab");
             try (var files = Files.walk(root)) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
-                    SOURCES.put(
-                            root.relativize(file).toString().replace(".java", ""),
-                            Files.readString(file));
+                    SOURCES.put(root.relativize(file).toString().replace(".java", ""), Files.readString(file));
                 }
             }
         }
@@ -52,23 +49,19 @@ class CoreRulesTest {
 
     @Test
     void onlyTheClientSpellsGatewayPaths() {
-        assertThat(classesWith("/v3/"))
-                .isNotEmpty()
-                .allMatch(it -> it.startsWith("common/client/"));
+        assertThat(classesWith("/v3/")).isNotEmpty().allMatch(it -> it.startsWith("common/client/"));
     }
 
     @Test
     void oneFunctionPicksTheLeaderByItsTerm() {
-        assertThat(classesWith("(?is)\\.max\\(\\s*Comparator[^;]*term"))
-                .containsExactly("labctl/lab/status/LabStatus");
+        assertThat(classesWith("(?is)\\.max\\(\\s*Comparator[^;]*term")).containsExactly("labctl/lab/status/LabStatus");
     }
 
     /** The others ask about a node that they know, or show its role. */
     @Test
     void nothingElseSearchesTheNodesForALeader() {
-        assertThat(
-                        classesWith("(Node(Status|Report)::|\\.)isLeader\\b").stream()
-                                .filter(it -> it.matches("(labctl|features)/(?!lab/status/).*")))
+        assertThat(classesWith("(Node(Status|Report)::|\\.)isLeader\\b").stream()
+                        .filter(it -> it.matches("(labctl|features)/(?!lab/status/).*")))
                 .containsExactly(
                         "labctl/cli/lifecycle/RestartCommand",
                         "labctl/teach/lesson/LabObserver",
@@ -85,12 +78,8 @@ class CoreRulesTest {
     /** The runner is a command itself, and a process group starts labctl as a program. */
     @Test
     void stepsUseNoCommandClasses() {
-        assertThat(
-                        classesWith("import turtlelab\\.labctl\\.cli\\.").stream()
-                                .filter(
-                                        it ->
-                                                it.startsWith("features/")
-                                                        && !it.startsWith("features/runner/")))
+        assertThat(classesWith("import turtlelab\\.labctl\\.cli\\.").stream()
+                        .filter(it -> it.startsWith("features/") && !it.startsWith("features/runner/")))
                 .containsExactly("features/process/ProcessGroup");
     }
 }

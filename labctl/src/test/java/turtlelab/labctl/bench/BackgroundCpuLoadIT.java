@@ -14,16 +14,8 @@ class BackgroundCpuLoadIT {
         var limit = Duration.ofSeconds(30);
         var busy = BackgroundCpuLoad.start(2);
         try (busy) {
-            BooleanSupplier work =
-                    () ->
-                            busy.processes().stream()
-                                    .allMatch(
-                                            it ->
-                                                    it.info()
-                                                                    .totalCpuDuration()
-                                                                    .orElseThrow()
-                                                                    .toMillis()
-                                                            > 30);
+            BooleanSupplier work = () -> busy.processes().stream()
+                    .allMatch(it -> it.info().totalCpuDuration().orElseThrow().toMillis() > 30);
             assertThat(Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(10), work))
                     .isTrue();
         }

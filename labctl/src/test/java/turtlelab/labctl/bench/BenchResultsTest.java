@@ -37,7 +37,8 @@ class BenchResultsTest {
             results.add("elections", Engine.TURTLED, BenchResults.Unit.TIMES, elections);
             results.add("elections", Engine.ETCD, BenchResults.Unit.TIMES, 0);
         }
-        assertThat(results.table(200).stream().map(line -> line.replaceAll(" +", " ").strip()))
+        assertThat(results.table(200).stream()
+                        .map(line -> line.replaceAll(" +", " ").strip()))
                 .endsWith("elections turtled 1 in all", "elections etcd 0 in all");
         assertThat(results.json()).contains("[ 0.0, 1.0, 0.0 ]").doesNotContain("ratio");
     }

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 class ColdScheduleTest {
     private static List<String> ends(String word) {
         return ColdSchedule.select(name -> name.contains(word)).stream()
-                .map(it -> it.phases().stream().map(ColdSchedule.Phase::to).toList().toString())
+                .map(it -> it.phases().stream()
+                        .map(ColdSchedule.Phase::to)
+                        .toList()
+                        .toString())
                 .toList();
     }
 

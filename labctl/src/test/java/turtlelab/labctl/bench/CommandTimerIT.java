@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommandTimerIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void theJvmsLogSplitsACommandIntoPhases() {
         var log = "[1090ms][70ms ] Genesis, 0.01 secs\n[1205ms][185ms] Create VM, 0.18 secs\n";
 
-        assertThat(CommandTimer.Phases.of(1000, log, 1500))
-                .isEqualTo(new CommandTimer.Phases(20, 185, 295));
+        assertThat(CommandTimer.Phases.of(1000, log, 1500)).isEqualTo(new CommandTimer.Phases(20, 185, 295));
     }
 
     @Test

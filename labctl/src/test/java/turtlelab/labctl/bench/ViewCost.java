@@ -38,19 +38,15 @@ final class ViewCost {
         var keys = new LinkedBlockingQueue<Long>(1);
         var events = URI.create(args[1]).toURL().openStream();
         var lines = new BufferedReader(new InputStreamReader(events, UTF_8)).lines();
-        Thread.startVirtualThread(
-                () ->
-                        lines.filter(it -> it.contains("\"key\":\"late\",\"value\""))
-                                .forEach(_ -> keys.add(System.nanoTime())));
+        Thread.startVirtualThread(() -> lines.filter(it -> it.contains("\"key\":\"late\",\"value\""))
+                .forEach(_ -> keys.add(System.nanoTime())));
         measureLatency(urls.getFirst(), keys);
-        try (var connections =
-                BenchConnections.open(new BenchTargets(urls, Tls.NONE), urls.size())) {
+        try (var connections = BenchConnections.open(new BenchTargets(urls, Tls.NONE), urls.size())) {
             measureThroughput(args[0], connections);
         }
     }
 
-    private static void measureLatency(String url, BlockingQueue<Long> keys)
-            throws InterruptedException {
+    private static void measureLatency(String url, BlockingQueue<Long> keys) throws InterruptedException {
         var node = new NodeClient(url, TIMEOUT);
         var late = new long[WRITES];
         for (int i = 0; i < WRITES; i++) {
@@ -61,14 +57,11 @@ final class ViewCost {
             late[i] = Duration.ofNanos(told - answered).toMillis();
         }
         Arrays.sort(late);
-        System.out.printf(
-                "view: a write is told after %d ms, at worst %d%n",
-                late[WRITES / 2], late[WRITES - 1]);
+        System.out.printf("view: a write is told after %d ms, at worst %d%n", late[WRITES / 2], late[WRITES - 1]);
     }
 
     /** The view is paused in half of the rounds (on, off, off, on), so that a trend cancels out. */
-    private static void measureThroughput(String pid, BenchConnections connections)
-            throws InterruptedException {
+    private static void measureThroughput(String pid, BenchConnections connections) throws InterruptedException {
         var _ = puts(connections, Duration.ofSeconds(45)); // JIT warm-up
         var sums = new double[2];
         for (int turn = 0; turn < ROUNDS; turn++) {
@@ -78,22 +71,17 @@ final class ViewCost {
         }
         signal("-CONT", pid);
         System.out.printf(
-                "view: %.0f puts a second with it, %.0f without%n",
-                2 * sums[0] / ROUNDS, 2 * sums[1] / ROUNDS);
+                "view: %.0f puts a second with it, %.0f without%n", 2 * sums[0] / ROUNDS, 2 * sums[1] / ROUNDS);
     }
 
-    private static double puts(BenchConnections connections, Duration length)
-            throws InterruptedException {
+    private static double puts(BenchConnections connections, Duration length) throws InterruptedException {
         var count = new AtomicLong();
-        var _ =
-                new GrpcLoadLoop(UnaryLoad.Put.of(64), connections, TIMEOUT)
-                        .run(GrpcLoadLoop.Bound.of(length), _ -> count.incrementAndGet());
+        var _ = new GrpcLoadLoop(UnaryLoad.Put.of(64), connections, TIMEOUT)
+                .run(GrpcLoadLoop.Bound.of(length), _ -> count.incrementAndGet());
         return (double) count.get() / length.toSeconds();
     }
 
     private static void signal(String signal, String pid) {
-        var _ =
-                new LocalShell(TIMEOUT)
-                        .expect(ShellCommand.of("sh", "-c", "kill " + signal + " " + pid));
+        var _ = new LocalShell(TIMEOUT).expect(ShellCommand.of("sh", "-c", "kill " + signal + " " + pid));
     }
 }

@@ -10,24 +10,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeExitTrackerTest {
-    private final List<String> log =
-            new ArrayList<>(List.of("panic: long ago", "0 stopped gracefully"));
+    private final List<String> log = new ArrayList<>(List.of("panic: long ago", "0 stopped gracefully"));
     private final List<String> reports = new ArrayList<>();
     private final NodeExitTracker tracker =
-            new NodeExitTracker(
-                    1,
-                    new NodeLogReader(() -> List.copyOf(log)),
-                    new NodeExitTracker.Listener() {
-                        @Override
-                        public void processChanged(boolean running) {
-                            reports.add(running ? "up" : "down");
-                        }
+            new NodeExitTracker(1, new NodeLogReader(() -> List.copyOf(log)), new NodeExitTracker.Listener() {
+                @Override
+                public void processChanged(boolean running) {
+                    reports.add(running ? "up" : "down");
+                }
 
-                        @Override
-                        public void crashed(List<String> logLines) {
-                            reports.add("crash " + logLines);
-                        }
-                    });
+                @Override
+                public void crashed(List<String> logLines) {
+                    reports.add("crash " + logLines);
+                }
+            });
 
     @Test
     void anExitWithoutACauseIsACrashWhateverTheOlderLogSays() {
@@ -72,8 +68,6 @@ class NodeExitTrackerTest {
         tracker.poll(NONE, true);
         log.addAll(List.of("2 starting", "panic: second", "goroutine 1"));
         tracker.finish();
-        assertThat(reports)
-                .containsExactly(
-                        "crash [panic: first]", "down", "crash [panic: second, goroutine 1]");
+        assertThat(reports).containsExactly("crash [panic: first]", "down", "crash [panic: second, goroutine 1]");
     }
 }

@@ -18,8 +18,11 @@ import turtlelab.labctl.fixture.TestLabs;
 /** Tests of {@code labctl add} with a new node that starts, and one that never does. */
 class AddCommandIT {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {

@@ -18,13 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandCompatibilityTest {
     @ParameterizedTest
     @ValueSource(strings = {"13f3e079", "77229422"})
-    void everyRecordedCommandAndOptionExists(String commit, @TempDir Path folder)
-            throws IOException {
-        var labctl =
-                new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
-        var golden =
-                Files.readAllLines(
-                        Path.of("src/test/resources/compatibility", commit + "-commands.txt"));
+    void everyRecordedCommandAndOptionExists(String commit, @TempDir Path folder) throws IOException {
+        var labctl = new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
+        var golden = Files.readAllLines(Path.of("src/test/resources/compatibility", commit + "-commands.txt"));
 
         assertThat(golden).hasSizeGreaterThan(40);
         for (var line : golden) {

@@ -17,9 +17,7 @@ class CommandReferenceTest {
     @Test
     void theReferenceMatchesTheHelp(@TempDir Path folder) throws IOException {
         var page = new StringBuilder("# Command reference\n\nGenerated from `labctl help`.\n");
-        append(
-                new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy()),
-                page);
+        append(new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy()), page);
         if (Boolean.getBoolean("docs.update")) {
             Files.writeString(PAGE, page);
         }

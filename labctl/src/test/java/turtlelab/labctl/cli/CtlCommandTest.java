@@ -12,7 +12,8 @@ import turtlelab.labctl.lab.Seat;
 
 /** Tests of when {@code labctl ctl} supplies the endpoints. */
 class CtlCommandTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @CsvSource({
@@ -30,9 +31,7 @@ class CtlCommandTest {
     void onlyAFlagThatNamesEndpointsReplacesThoseOfTheSeat(String line, boolean isSupplied) {
         var session = Labctl.session(Map.of(), folder).on(new Seat(7));
 
-        assertThat(
-                        CtlCommand.environment(session, List.of(line.split(" ", -1)))
-                                .containsKey("ETCDCTL_ENDPOINTS"))
+        assertThat(CtlCommand.environment(session, List.of(line.split(" ", -1))).containsKey("ETCDCTL_ENDPOINTS"))
                 .isEqualTo(isSupplied);
     }
 }

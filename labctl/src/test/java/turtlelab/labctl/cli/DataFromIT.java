@@ -13,8 +13,11 @@ import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
 class DataFromIT {
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     private LabctlRun labctl(String line) {
         return LabctlRun.labctl(folder, driver, line.split(" ", -1));

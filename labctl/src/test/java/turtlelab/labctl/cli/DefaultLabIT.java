@@ -17,8 +17,11 @@ import turtlelab.labctl.lab.LabFolder;
 /** Tests of a lab without a {@code lab.yaml}, and of creating that file. */
 class DefaultLabIT {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     private LabctlRun labctl(String... args) {
         return labctlIn(folder, args);
@@ -50,7 +53,8 @@ class DefaultLabIT {
         new LabFolder(folder.resolve("lab/.lab")).record(TestLabs.threeTurtles(49));
         assertThat(labctlIn(below, "config", "turtle1").out()).contains("127.2.49.2");
         assertThat(labctlIn(other, "config", "turtle1").out()).doesNotContain("127.2.49.2");
-        assertThat(labctlIn(other, "config", "turtle1", "--lab", "%s/lab".formatted(folder)).out())
+        assertThat(labctlIn(other, "config", "turtle1", "--lab", "%s/lab".formatted(folder))
+                        .out())
                 .contains("127.2.49.2");
         assertThat(labctlIn(other, "status").err())
                 .startsWith("labctl: no lab exists in " + other + ": run `labctl up`, or go to");

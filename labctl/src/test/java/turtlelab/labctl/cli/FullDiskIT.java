@@ -18,8 +18,7 @@ import turtlelab.labctl.fixture.LabctlRun;
 class FullDiskIT {
 
     private static final Path FULL = Path.of("/dev/full");
-    private static final String LAB =
-            """
+    private static final String LAB = """
             engine: etcd
             nodes:
               - { name: turtle1, local: 127.2.36.2, vm: 10.0.0.2 }
@@ -27,7 +26,9 @@ class FullDiskIT {
               - { name: turtle3, local: 127.2.36.4, vm: 10.0.0.4 }
             """;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Path state;
 
     @BeforeEach

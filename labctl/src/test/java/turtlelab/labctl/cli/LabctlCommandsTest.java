@@ -12,21 +12,18 @@ class LabctlCommandsTest {
 
     @Test
     void aCommandLoadsNoOtherCommand() {
-        assertThat(LabctlCommands.neededBy("status", "--json"))
-                .containsExactly(StatusCommand.class);
+        assertThat(LabctlCommands.neededBy("status", "--json")).containsExactly(StatusCommand.class);
     }
 
     @Test
     void theHelpOfACommandLoadsNoOtherCommand() {
-        assertThat(LabctlCommands.neededBy("help", "status"))
-                .containsExactly(StatusCommand.class, HelpCommand.class);
+        assertThat(LabctlCommands.neededBy("help", "status")).containsExactly(StatusCommand.class, HelpCommand.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"help", "help statos", "help help", "help --lab x"})
     void anyOtherHelpGetsAll(String line) {
-        assertThat(LabctlCommands.neededBy(line.split(" ", -1)))
-                .hasSameSizeAs(LabctlCommands.names());
+        assertThat(LabctlCommands.neededBy(line.split(" ", -1))).hasSameSizeAs(LabctlCommands.names());
     }
 
     @ParameterizedTest

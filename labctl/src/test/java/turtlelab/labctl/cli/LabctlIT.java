@@ -23,8 +23,11 @@ import turtlelab.labctl.lab.LabFolder;
 
 class LabctlIT {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void writeLabFile() throws IOException {
@@ -86,8 +89,7 @@ class LabctlIT {
         assertThat(labctl("status", "turtle3").exitCode()).isEqualTo(5);
         assertThat(status.out())
                 .containsPattern("turtle3 .* removed ")
-                .contains(
-                        "turtle3: it is not a member of the cluster: run `labctl replace turtle3`");
+                .contains("turtle3: it is not a member of the cluster: run `labctl replace turtle3`");
         driver.outcasts.add("turtle3");
         assertThat(labctl("up").out()).contains("healthy: turtle1, turtle2 run etcd, turtle1 ");
     }
@@ -142,8 +144,7 @@ class LabctlIT {
     void anAbsurdNumberOfNodesIsRefused() throws IOException {
         TestLabs.writeFile(folder, 1, 99);
         assertRefused(labctl("up"), "99 nodes in ");
-        assertRefused(
-                LabctlRun.labctl(folder, driver, Map.of("TURTLES", "4"), "up"), "TURTLES=4 in the");
+        assertRefused(LabctlRun.labctl(folder, driver, Map.of("TURTLES", "4"), "up"), "TURTLES=4 in the");
     }
 
     private void assertRefused(LabctlRun up, String reason) {
@@ -279,10 +280,8 @@ class LabctlIT {
         assertThat(behind.exitCode()).isZero();
         assertThat(labctl("--driver", "recording", "--engine=etcd", "config", "turtle1"))
                 .isEqualTo(behind);
-        assertThat(labctl("--driver", "docker", "config", "turtle1").err())
-                .contains("created with driver recording");
-        assertThat(labctl("--driver", "recording", "quorum", "--members").err())
-                .startsWith("labctl quorum: ");
+        assertThat(labctl("--driver", "docker", "config", "turtle1").err()).contains("created with driver recording");
+        assertThat(labctl("--driver", "recording", "quorum", "--members").err()).startsWith("labctl quorum: ");
     }
 
     @Test

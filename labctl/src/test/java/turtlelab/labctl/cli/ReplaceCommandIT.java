@@ -15,8 +15,11 @@ import turtlelab.labctl.fixture.TestLabs;
 /** Tests of {@code labctl replace}, and of how {@code status} suggests it. */
 class ReplaceCommandIT {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
@@ -56,8 +59,7 @@ class ReplaceCommandIT {
                 .containsSubsequence(
                         "remove member turtle3",
                         "SIGTERM turtle3",
-                        "rm /var/lib/etcd/default.etcd /nodes/turtle3/turtled.conf"
-                                + " /nodes/turtle3/provisioned",
+                        "rm /var/lib/etcd/default.etcd /nodes/turtle3/turtled.conf" + " /nodes/turtle3/provisioned",
                         "launch turtle3");
         assertThat(labctl("status").exitCode()).isZero();
     }

@@ -16,11 +16,21 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Several labs on one machine. */
 class SeatArgumentsIT {
-    @TempDir Path folder;
-    @TempDir Path elsewhere;
-    @TempDir Path shared;
-    @AutoClose private final RecordingDriver first = new RecordingDriver();
-    @AutoClose private final RecordingDriver second = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path elsewhere;
+
+    @TempDir
+    Path shared;
+
+    @AutoClose
+    private final RecordingDriver first = new RecordingDriver();
+
+    @AutoClose
+    private final RecordingDriver second = new RecordingDriver();
+
     private final Map<String, String> environment = new HashMap<>();
 
     private LabctlRun labctl(Path here, RecordingDriver driver, String line) {
@@ -34,17 +44,15 @@ class SeatArgumentsIT {
 
     @Test
     void twoSeatsInOneFolderAreTwoLabs() {
-        assertThat(labctl("up --engine etcd --seat 91").out())
-                .contains("http://127.1.91.2:2379", "export LAB_SEAT=91");
-        assertThat(labctl(folder, second, "--seat=92 up 1 --engine etcd").exitCode()).isZero();
+        assertThat(labctl("up --engine etcd --seat 91").out()).contains("http://127.1.91.2:2379", "export LAB_SEAT=91");
+        assertThat(labctl(folder, second, "--seat=92 up 1 --engine etcd").exitCode())
+                .isZero();
         labctl("kill turtle3 --seat 91");
         assertThat(labctl("labs").out())
                 .containsPattern("91 .* 2 of 3 +etcd +local +127.1.91.2:2379 +" + folder)
                 .containsPattern("92 .* 1 of 1 ");
         labctl("down --seat 91");
-        assertThat(labctl("labs --json").out())
-                .contains("\"seat\" : 92")
-                .doesNotContain("127.1.91");
+        assertThat(labctl("labs --json").out()).contains("\"seat\" : 92").doesNotContain("127.1.91");
         labctl(folder, second, "down --seat 92");
         assertThat(shared).isEmptyDirectory();
         assertThat(labctl("labs").err()).startsWith("No lab exists on this machine");
@@ -66,7 +74,8 @@ class SeatArgumentsIT {
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.err()).contains("seat 91 is taken", folder + ": take --seat 1;");
         FileTree.remove(folder.resolve(".lab-91"));
-        assertThat(labctl(elsewhere, second, "up --engine etcd --seat 91").exitCode()).isZero();
+        assertThat(labctl(elsewhere, second, "up --engine etcd --seat 91").exitCode())
+                .isZero();
     }
 
     @Test
@@ -99,7 +108,6 @@ class SeatArgumentsIT {
 
     @Test
     void machinesHaveNoSeats() {
-        assertThat(labctl("up --driver vagrant --seat 3").err())
-                .contains("has no seats", "LAB_NET");
+        assertThat(labctl("up --driver vagrant --seat 3").err()).contains("has no seats", "LAB_NET");
     }
 }

@@ -19,8 +19,11 @@ class SetOptionsIT {
     private static final String SMALL = "ETCD_QUOTA_BACKEND_BYTES=\"16777216\"";
     private static final String LOUD = "ETCD_LOG_LEVEL=\"debug\"";
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void writeLabFile() throws IOException {
@@ -61,8 +64,7 @@ class SetOptionsIT {
         var line = "settings: quota-backend-bytes=16M turtle2:log-level=warn\n";
         assertThat(up.out()).contains(line);
         assertThat(labctl("status").out()).endsWith(line);
-        assertThat(labctl("status", "--json").out())
-                .contains("\"settings\" : {", "\"quota-backend-bytes\" : \"16M\"");
+        assertThat(labctl("status", "--json").out()).contains("\"settings\" : {", "\"quota-backend-bytes\" : \"16M\"");
     }
 
     @Test
@@ -131,8 +133,7 @@ class SetOptionsIT {
         assertThat(driver.running()).hasSize(1);
         assertThat(labctl("up", "5").err()).contains("created with 1 nodes");
         assertThat(labctl("up", "4").err()).contains("4 nodes: use 1, 3, 5 or 7");
-        assertThat(labctl("up", "3", "--nodes", "5").err())
-                .contains("3 nodes or 5? Specify only one");
+        assertThat(labctl("up", "3", "--nodes", "5").err()).contains("3 nodes or 5? Specify only one");
         assertThat(labctl("up", "turtle2").err()).contains("`labctl start turtle2`");
     }
 }

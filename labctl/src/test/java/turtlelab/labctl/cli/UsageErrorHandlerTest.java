@@ -14,8 +14,11 @@ import turtlelab.labctl.fixture.RecordingDriver;
 /** Tests of the usage errors that new users make. */
 class UsageErrorHandlerTest {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     private LabctlRun labctl(String... args) {
         return LabctlRun.labctl(folder, driver, args);
@@ -23,8 +26,7 @@ class UsageErrorHandlerTest {
 
     @Test
     void anUnknownCommandIsReported() {
-        assertThat(labctl("frob").err())
-                .isEqualTo("labctl: there is no command 'frob'\nSee `labctl help`.\n");
+        assertThat(labctl("frob").err()).isEqualTo("labctl: there is no command 'frob'\nSee `labctl help`.\n");
         assertThat(labctl("dns", "frob").err()).contains("labctl dns: there is no command 'frob'");
     }
 
@@ -45,13 +47,13 @@ class UsageErrorHandlerTest {
         assertThat(call.err())
                 .startsWith("labctl: there is no command '%s'; did you".formatted(word))
                 .contains("did you mean `labctl " + command + "`?\n");
-        assertThat(labctl("help", word).err()).startsWith(call.err().lines().toList().getFirst());
+        assertThat(labctl("help", word).err())
+                .startsWith(call.err().lines().toList().getFirst());
     }
 
     @Test
     void aMissingArgumentIsNamedWithAnExample() {
-        assertThat(labctl("kill").err())
-                .startsWith("labctl kill: NODE is missing, as in `labctl kill turtle2`\n");
+        assertThat(labctl("kill").err()).startsWith("labctl kill: NODE is missing, as in `labctl kill turtle2`\n");
         assertThat(labctl("quorum").err()).contains("--members N is missing, as in `labctl quorum");
         assertThat(labctl("dns").err()).startsWith("labctl dns: a command is missing: serve, ");
     }

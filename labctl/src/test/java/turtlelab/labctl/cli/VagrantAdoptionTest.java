@@ -23,18 +23,18 @@ import turtlelab.labctl.lab.NodeConf;
 /** Tests of which lab labctl uses in a folder where {@code vagrant up} has run. */
 class VagrantAdoptionTest {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void vagrantUp() throws IOException {
         TestLabs.writeFile(folder, 197, 3);
-        var machine =
-                Files.createDirectories(folder.resolve(".vagrant/machines/turtle1/virtualbox"));
+        var machine = Files.createDirectories(folder.resolve(".vagrant/machines/turtle1/virtualbox"));
         Files.writeString(machine.resolve("id"), "1");
-        Files.writeString(
-                folder.resolve(".vagrant/turtlelab.json"),
-                "{\"TURTLES\":\"5\",\"LAB_NET\":\"192.168.57\"}");
+        Files.writeString(folder.resolve(".vagrant/turtlelab.json"), "{\"TURTLES\":\"5\",\"LAB_NET\":\"192.168.57\"}");
         driver.findsNodes = true;
     }
 
@@ -77,17 +77,10 @@ class VagrantAdoptionTest {
 
     @Test
     void underVirtualBoxNodesListenOnTheNatAddressAndAreDialedOnLoopback() {
-        var live =
-                LiveLab.on(LabFile.defaults().withDriver("vagrant").onNetwork("10.232.7"), state());
-        var conf =
-                NodeConf.of(
-                        live.lab(),
-                        live.driver(),
-                        live.lab().node("turtle1"),
-                        BootstrapConfig.joining(""));
+        var live = LiveLab.on(LabFile.defaults().withDriver("vagrant").onNetwork("10.232.7"), state());
+        var conf = NodeConf.of(live.lab(), live.driver(), live.lab().node("turtle1"), BootstrapConfig.joining(""));
         assertThat(conf.settings())
-                .containsEntry(
-                        "ETCD_LISTEN_PEER_URLS", "http://10.232.7.2:2380,http://10.0.2.15:2380")
+                .containsEntry("ETCD_LISTEN_PEER_URLS", "http://10.232.7.2:2380,http://10.0.2.15:2380")
                 .containsEntry("ETCD_ADVERTISE_CLIENT_URLS", "http://10.232.7.2:2379");
         assertThat(live.route("http://10.232.7.2:2379")).isEqualTo("http://127.0.0.1:23792");
         assertThat(live.route("http://10.232.7.9:2379")).isEqualTo("http://10.232.7.9:2379");
@@ -119,7 +112,6 @@ class VagrantAdoptionTest {
     @Test
     void emulatedMachinesGetALongerElectionTimeout() {
         LabctlRun.labctl(folder, driver, Map.of("LAB_ACCELERATION", "none"), "status");
-        assertThat(state().recorded().orElseThrow().settings())
-                .hasToString("election-timeout=5000");
+        assertThat(state().recorded().orElseThrow().settings()).hasToString("election-timeout=5000");
     }
 }

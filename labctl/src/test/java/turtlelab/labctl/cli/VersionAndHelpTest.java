@@ -13,8 +13,11 @@ import turtlelab.labctl.fixture.RecordingDriver;
 /** Tests of labctl's version and help output. */
 class VersionAndHelpTest {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     private LabctlRun labctl(String... args) {
         return LabctlRun.labctl(folder, driver, args);

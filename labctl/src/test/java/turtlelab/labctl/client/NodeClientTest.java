@@ -37,55 +37,44 @@ class NodeClientTest {
     }
 
     private void stub(String path, int code, String body) {
-        server.createContext(
-                path,
-                exchange -> {
-                    var bytes = body.getBytes(UTF_8);
-                    exchange.sendResponseHeaders(code, bytes.length);
-                    exchange.getResponseBody().write(bytes);
-                    exchange.close();
-                });
+        server.createContext(path, exchange -> {
+            var bytes = body.getBytes(UTF_8);
+            exchange.sendResponseHeaders(code, bytes.length);
+            exchange.getResponseBody().write(bytes);
+            exchange.close();
+        });
     }
 
     /** As etcd 3.4.23 writes it: 64-bit numbers as text, zeros left out. */
     @Test
     void theGatewaysStatusIsRead() {
-        stub(
-                "/v3/maintenance/status",
-                200,
-                """
+        stub("/v3/maintenance/status", 200, """
                 {"header":{"cluster_id":"13","member_id":"17237436991929493444","revision":"3",\
                 "raft_term":"2"},"version":"3.4.23","dbSize":"20480","raftIndex":"8",\
                 "raftTerm":"2","raftAppliedIndex":"7"}\
                 """);
         assertThat(client.status().toOptional())
-                .contains(
-                        new NodeStatus(
-                                Long.parseUnsignedLong("17237436991929493444"),
-                                0,
-                                2,
-                                8,
-                                7,
-                                3,
-                                false,
-                                "3.4.23",
-                                false,
-                                false,
-                                13));
+                .contains(new NodeStatus(
+                        Long.parseUnsignedLong("17237436991929493444"),
+                        0,
+                        2,
+                        8,
+                        7,
+                        3,
+                        false,
+                        "3.4.23",
+                        false,
+                        false,
+                        13));
     }
 
     @Test
     void aMemberThatWasNeverStartedHasNoName() {
-        stub(
-                "/v2/members",
-                200,
-                """
+        stub("/v2/members", 200, """
                 {"members":[{"id":"a1","name":"","peerURLs":["http://p:1"],"clientURLs":[]}]}\
                 """);
         var members = client.members().toOptional().orElseThrow();
-        assertThat(members)
-                .containsExactly(
-                        new RemoteMember(0xa1, "", List.of("http://p:1"), List.of(), false));
+        assertThat(members).containsExactly(new RemoteMember(0xa1, "", List.of("http://p:1"), List.of(), false));
         assertThat(members.getFirst().started()).isFalse();
     }
 

@@ -38,24 +38,15 @@ class ComparisonReportTest {
 
     @Test
     void bothVariantsAreDrawnOnOneScaleWithTheirMarksBelow() {
-        var comparison =
-                new ComparisonReport(
-                        "One becomes two.",
-                        List.of(
-                                new Variant(
-                                        "at once",
-                                        timeline(
-                                                "##..##", mark(230, "added"), mark(260, "started")),
-                                        "a hole"),
-                                new Variant(
-                                        "later",
-                                        timeline("######", mark(590, "added")),
-                                        "no hole")));
+        var comparison = new ComparisonReport(
+                "One becomes two.",
+                List.of(
+                        new Variant("at once", timeline("##..##", mark(230, "added"), mark(260, "started")), "a hole"),
+                        new Variant("later", timeline("######", mark(590, "added")), "no hole")));
         assertThat(comparison.lines(80))
                 .containsExactly(
                         "One becomes two.",
-                        "Each cell is 100 ms: # writes were acknowledged within 500 ms, . not all"
-                                + " were.",
+                        "Each cell is 100 ms: # writes were acknowledged within 500 ms, . not all" + " were.",
                         "",
                         "at once  ##..##",
                         "           12",
@@ -73,12 +64,10 @@ class ComparisonReportTest {
     void aCellOnANarrowTerminalCoversSeveralWritesAndHidesNoLostOne() {
         var acknowledged = IntStream.range(0, 60).mapToObj(i -> i != 31).toList();
         var writeTimeline = new WriteTimeline(STEP, acknowledged, List.of(mark(3100, "lost")));
-        var lines =
-                new ComparisonReport("", List.of(new Variant("way", writeTimeline, ""))).lines(25);
+        var lines = new ComparisonReport("", List.of(new Variant("way", writeTimeline, ""))).lines(25);
         assertThat(lines)
                 .contains(
-                        "Each cell is 300 ms: # writes were acknowledged within 500 ms, . not all"
-                                + " were.",
+                        "Each cell is 300 ms: # writes were acknowledged within 500 ms, . not all" + " were.",
                         "way  ##########.#########",
                         "               1");
     }

@@ -17,9 +17,7 @@ class EtcdComparisonIT {
     @Test
     void aVoterTakesTheOnlyNodeDownAndALearnerDoesNot() throws InterruptedException {
         var hesitation = Duration.ofMillis(1200);
-        var compared =
-                new MemberAddComparison(Engine.ETCD, "64m", hesitation, ProgressReporter.silent())
-                        .run();
+        var compared = new MemberAddComparison(Engine.ETCD, "64m", hesitation, ProgressReporter.silent()).run();
         var voter = compared.ways().get(0).writeTimeline();
         var learner = compared.ways().get(1).writeTimeline();
         assertThat(voter.longestOutage()).isGreaterThan(Duration.ofMillis(300));
@@ -33,9 +31,7 @@ class EtcdComparisonIT {
     @Test
     void aStaggeredStartWaitsForTheNodeThatCompletesTheQuorum() throws InterruptedException {
         var apart = Duration.ofMillis(400);
-        var compared =
-                new StartupComparison(Engine.ETCD, "64m", 3, apart, ProgressReporter.silent())
-                        .run();
+        var compared = new StartupComparison(Engine.ETCD, "64m", 3, apart, ProgressReporter.silent()).run();
         var staggered = compared.ways().get(1).writeTimeline();
         assertThat(staggered.firstWrite()).isGreaterThanOrEqualTo(apart);
         assertThat(compared.ways().get(0).writeTimeline().marks()).hasSize(5);

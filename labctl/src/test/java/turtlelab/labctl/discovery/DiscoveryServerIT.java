@@ -28,7 +28,9 @@ class DiscoveryServerIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingClock time = new RecordingClock();
     private DiscoveryServer server;
 
@@ -43,9 +45,7 @@ class DiscoveryServerIT {
     }
 
     private static DiscoveryServer open(Clock time, Duration stale, DiscoveryServer.Faults faults) {
-        var tokens =
-                new DiscoveryTokenStore(
-                        new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
+        var tokens = new DiscoveryTokenStore(new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
         var address = new InetSocketAddress("127.2.30.1", 0);
         return DiscoveryServer.open(address, "", tokens, faults, time);
     }
@@ -80,7 +80,8 @@ class DiscoveryServerIT {
         assertThat(second.body()).contains("\"errorCode\":105");
         assertThat(put(token + "/1a", "n3").status()).isEqualTo(200);
         assertThat(get(token).body()).contains("\"value\":\"n3\"");
-        assertThat(SimpleHttp.send(Request.delete(token + "/1a"), TIMEOUT).status()).isEqualTo(200);
+        assertThat(SimpleHttp.send(Request.delete(token + "/1a"), TIMEOUT).status())
+                .isEqualTo(200);
         var gone = SimpleHttp.send(Request.delete(token + "/1a"), TIMEOUT);
         assertThat(gone.status()).isEqualTo(404);
         assertThat(gone.body()).contains("\"errorCode\":100");
@@ -90,15 +91,13 @@ class DiscoveryServerIT {
     void aWaitingRequestIsWokenByTheNextEntry() throws Exception {
         var token = token();
         put(token + "/1a", "n1");
-        var waiting =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            try {
-                                return get(token + "/?wait=true&recursive=true&waitIndex=3");
-                            } catch (IOException e) {
-                                throw new java.io.UncheckedIOException(e);
-                            }
-                        });
+        var waiting = CompletableFuture.supplyAsync(() -> {
+            try {
+                return get(token + "/?wait=true&recursive=true&waitIndex=3");
+            } catch (IOException e) {
+                throw new java.io.UncheckedIOException(e);
+            }
+        });
         put(token + "/2b", "n2");
         var event = waiting.get(TestTimeouts.seconds(10), TimeUnit.SECONDS);
         assertThat(event.body()).contains("/2b\"").contains("\"value\":\"n2\"");
@@ -151,9 +150,7 @@ class DiscoveryServerIT {
             for (int i = 1; i <= 3; i++) {
                 etcds.get(i - 1).awaitHealthy("http://127.2.30.1" + i + ":2379");
             }
-            var late =
-                    ServerProcess.startEtcd(
-                            folder, "e4", "127.2.30.14", discovery, "--discovery-fallback=exit");
+            var late = ServerProcess.startEtcd(folder, "e4", "127.2.30.14", discovery, "--discovery-fallback=exit");
             etcds.add(late);
             assertThat(late.exitWithin(30)).isNotZero();
             assertThat(late.output()).contains("cluster is full");

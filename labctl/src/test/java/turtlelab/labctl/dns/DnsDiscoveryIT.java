@@ -42,10 +42,11 @@ import turtlelab.labctl.lab.Ports;
 class DnsDiscoveryIT {
     private static final String DOMAIN = "lab.test";
     private static final List<String> V2_TIMEOUT = List.of("--timeout=20s", "--total-timeout=60s");
-    private static final List<String> V3_TIMEOUT =
-            List.of("--dial-timeout=60s", "--command-timeout=60s");
+    private static final List<String> V3_TIMEOUT = List.of("--dial-timeout=60s", "--command-timeout=60s");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final List<ServerProcess> etcds = new ArrayList<>();
     private final NodeRecords records = new NodeRecords(DOMAIN, Ports.STANDARD, 1);
     private final DnsZone zone = new DnsZone(NodeRecords.name(DOMAIN), 1, Clock.SYSTEM);
@@ -67,23 +68,14 @@ class DnsDiscoveryIT {
         var host = host(number);
         var resolv = folder.resolve("resolv.conf");
         Files.writeString(resolv, "nameserver 127.2.34.53\n");
-        var etcd =
-                """
+        var etcd = """
                 mount --bind %s /etc/resolv.conf && exec %s --enable-v2 --name=n%d \
                 --data-dir=%s --discovery-srv=lab.test --peer-auto-tls \
                 --initial-advertise-peer-urls=https://n%d.lab.test:2380 \
                 --listen-peer-urls=https://%s:2380 --listen-client-urls=http://%s:2379 \
                 --advertise-client-urls=http://%s:2379\
-                """
-                        .formatted(
-                                resolv,
-                                RealComponents.etcd(),
-                                number,
-                                folder.resolve("n" + number),
-                                number,
-                                host,
-                                host,
-                                host);
+                """.formatted(
+                        resolv, RealComponents.etcd(), number, folder.resolve("n" + number), number, host, host, host);
         var command = List.of("/usr/bin/unshare", "--mount", "/bin/sh", "-c", etcd);
         var log = folder.resolve("n%d.log".formatted(number));
         var environment = Map.of("GODEBUG", "netdns=go");
@@ -99,9 +91,7 @@ class DnsDiscoveryIT {
     }
 
     private void open(String address, int port) {
-        server =
-                DnsServer.open(
-                        new InetSocketAddress(address, port), zone, DnsFaults.NONE, Clock.SYSTEM);
+        server = DnsServer.open(new InetSocketAddress(address, port), zone, DnsFaults.NONE, Clock.SYSTEM);
     }
 
     private DnsJavaResolver dns() {
@@ -128,8 +118,7 @@ class DnsDiscoveryIT {
     @Test
     void realEtcdsBootstrapFromOurNameServer() throws Exception {
         assumeTrue(
-                "root".equals(System.getProperty("user.name"))
-                        && Files.isExecutable(Path.of("/usr/bin/unshare")),
+                "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/unshare")),
                 "skipped: a resolver of its own needs root and unshare");
         open("127.2.34.53", 53);
         publish(3);
@@ -157,14 +146,11 @@ class DnsDiscoveryIT {
         return "127.2.34.54:" + server.address().getPort();
     }
 
-    private static String labctl(Map<String, String> environment, List<String> args)
-            throws Exception {
+    private static String labctl(Map<String, String> environment, List<String> args) throws Exception {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp"));
-        command.add(
-                System.getProperty(
-                        "surefire.test.class.path", System.getProperty("java.class.path")));
+        command.add(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
         command.add(Labctl.class.getName());
         command.addAll(args);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -208,8 +194,7 @@ class DnsDiscoveryIT {
         open("127.2.34.54", 0);
         publish(3);
         var list =
-                "--initial-cluster=n1=http://127.2.34.1:2380,n2=http://127.2.34.2:2380,"
-                        + "n3=http://127.2.34.3:2380";
+                "--initial-cluster=n1=http://127.2.34.1:2380,n2=http://127.2.34.2:2380," + "n3=http://127.2.34.3:2380";
         for (int i = 1; i <= 3; i++) {
             etcds.add(ServerProcess.startEtcd(folder, "n" + i, host(i), list));
         }
@@ -226,7 +211,8 @@ class DnsDiscoveryIT {
                 .contains("_etcd-client-ssl._tcp.other.test", "_etcd-client._tcp.other.test");
 
         var cluster = new GatewayCluster(List.of(clientUrl(1)), Duration.ofSeconds(5));
-        var gone = cluster.members().stream().filter(it -> it.name().equals("n3")).toList();
+        var gone =
+                cluster.members().stream().filter(it -> it.name().equals("n3")).toList();
         etcds.removeLast().close();
         assertThat(wipedThirdJoins())
                 .contains("would remove the dead member n3", "would add n3=http://127.2.34.3:2380")
@@ -252,11 +238,6 @@ class DnsDiscoveryIT {
         }
         awaitHealthy();
         assertThat(findings())
-                .anyMatch(
-                        it ->
-                                it.text()
-                                        .contains(
-                                                "split bootstrap: 2 cluster IDs behind one domain"
-                                                        + " lab.test"));
+                .anyMatch(it -> it.text().contains("split bootstrap: 2 cluster IDs behind one domain" + " lab.test"));
     }
 }

@@ -28,26 +28,24 @@ class DnsReadinessCheckTest {
 
     /** An observer that sees the second node only after this delay. */
     private Observer observer(String name, Duration late) {
-        return new Observer(
-                name,
-                new Dns() {
-                    @Override
-                    public List<SrvTarget> targets(String service, String domain) {
-                        var one = new SrvTarget(0, 0, 2380, "n1.lab.test");
-                        var two = new SrvTarget(0, 0, 2380, "n2.lab.test");
-                        return time.nanos() < late.toNanos() ? List.of(one) : List.of(one, two);
-                    }
+        return new Observer(name, new Dns() {
+            @Override
+            public List<SrvTarget> targets(String service, String domain) {
+                var one = new SrvTarget(0, 0, 2380, "n1.lab.test");
+                var two = new SrvTarget(0, 0, 2380, "n2.lab.test");
+                return time.nanos() < late.toNanos() ? List.of(one) : List.of(one, two);
+            }
 
-                    @Override
-                    public Optional<Duration> negativeTtl(String domain) {
-                        return Optional.empty();
-                    }
+            @Override
+            public Optional<Duration> negativeTtl(String domain) {
+                return Optional.empty();
+            }
 
-                    @Override
-                    public List<String> addresses(String host) {
-                        return List.of("127.0.0.2");
-                    }
-                });
+            @Override
+            public List<String> addresses(String host) {
+                return List.of("127.0.0.2");
+            }
+        });
     }
 
     private void await(Observer... observers) throws InterruptedException {

@@ -23,7 +23,8 @@ import turtlelab.labctl.lab.preflight.Diagnostic;
 
 class DoctorIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private List<Diagnostic> examine(Lab lab, ProgramLocator programLocator) {
         var host = new LiveLab.HostContext(programLocator, Clock.SYSTEM);
@@ -39,19 +40,16 @@ class DoctorIT {
     void aFreshMachineHasNoProblem() {
         var findings = examine(TestLabs.threeTurtles(8), withEtcd());
         assertThat(findings).noneMatch(Diagnostic::isProblem);
-        assertThat(findings)
-                .extracting(Diagnostic::what)
-                .contains("turtle1: 127.2.8.2:2379 is free");
+        assertThat(findings).extracting(Diagnostic::what).contains("turtle1: 127.2.8.2:2379 is free");
     }
 
     @Test
     void aPortInUseIsReportedWithItsOwner() throws IOException {
         var address = InetAddress.getByName("127.2.9.3");
         try (var _ = new ServerSocket(2380, 1, address)) {
-            var problems =
-                    examine(TestLabs.threeTurtles(9), withEtcd()).stream()
-                            .filter(Diagnostic::isProblem)
-                            .toList();
+            var problems = examine(TestLabs.threeTurtles(9), withEtcd()).stream()
+                    .filter(Diagnostic::isProblem)
+                    .toList();
             assertThat(problems).hasSize(1);
             assertThat(problems.getFirst().what())
                     .startsWith("turtle2: 127.2.9.3:2380 is held by process")

@@ -33,8 +33,12 @@ class VmChecksIT {
     private static final String LEVEL_2 = "cx16 lahf_lm popcnt pni sse4_1 sse4_2 ssse3";
     private static final String LEVEL_3 = LEVEL_2 + " avx avx2 bmi1 bmi2 f16c fma movbe abm";
 
-    @TempDir Path root;
-    @TempDir Path project;
+    @TempDir
+    Path root;
+
+    @TempDir
+    Path project;
+
     private final Map<String, String> environment = new HashMap<>();
     private final List<HostAddress> host = new ArrayList<>();
     private boolean arm;
@@ -82,15 +86,7 @@ class VmChecksIT {
     private List<Diagnostic> findings(String box, String network) {
         var node = new NodeSpec("turtle1", "127.0.0.2", network + ".2");
         var other = new NodeSpec("turtle2", "127.0.0.3", network + ".3");
-        var lab =
-                new Lab(
-                        "vagrant",
-                        Engine.TURTLED,
-                        "token",
-                        "256m",
-                        Ports.STANDARD,
-                        box,
-                        List.of(node, other));
+        var lab = new Lab("vagrant", Engine.TURTLED, "token", "256m", Ports.STANDARD, box, List.of(node, other));
         var live = TestLabs.live(lab, new RecordingDriver(), project);
         return new VmChecks(live, environment, root, host, arm).findings();
     }
@@ -204,8 +200,7 @@ class VmChecksIT {
     void theBoxOfExistingMachinesIsRemembered() throws IOException {
         var machine = Files.createDirectories(project.resolve(".vagrant/machines/turtle1/libvirt"));
         Files.createFile(machine.resolve("id"));
-        Files.writeString(
-                project.resolve(".vagrant/turtlelab.json"), "{\"LAB_BOX\": \"centos/stream9\"}");
+        Files.writeString(project.resolve(".vagrant/turtlelab.json"), "{\"LAB_BOX\": \"centos/stream9\"}");
         assertThat(findings("centos/stream10")).contains("box centos/stream9");
     }
 
@@ -258,8 +253,7 @@ class VmChecksIT {
         var output = Files.createDirectories(project.resolve("packer/output"));
         Files.createFile(output.resolve("turtle-libvirt.box"));
         var describe = ShellCommand.of("../packer/metadata", output.toString());
-        new LocalShell(TestTimeouts.ofSeconds(20))
-                .expect(describe.with(Map.of("RELEASE", "centos-stream-10")));
+        new LocalShell(TestTimeouts.ofSeconds(20)).expect(describe.with(Map.of("RELEASE", "centos-stream-10")));
         assertThat(problems()).isEmpty();
         cpu(LEVEL_2 + " vmx");
         onlyProblem(problems(), "centos-stream-10 needs", "stream9");

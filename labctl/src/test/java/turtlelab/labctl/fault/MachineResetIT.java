@@ -14,16 +14,15 @@ import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
 
 class MachineResetIT {
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @Test
-    void nodesAndFaultsAreGoneButNoMachineIsDestroyed(@TempDir Path folder)
-            throws InterruptedException {
+    void nodesAndFaultsAreGoneButNoMachineIsDestroyed(@TempDir Path folder) throws InterruptedException {
         var lab = TestLabs.live(TestLabs.threeTurtles(193), driver, folder);
         var up = new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(30));
         up.run();
-        new FaultInjector(lab, ProgressReporter.silent())
-                .addHidden(FaultSpec.parse("kill turtle2"));
+        new FaultInjector(lab, ProgressReporter.silent()).addHidden(FaultSpec.parse("kill turtle2"));
         driver.acts.clear();
 
         new MachineReset(lab, ProgressReporter.silent()).run();

@@ -21,7 +21,8 @@ import turtlelab.labctl.install.CommandTree.Option;
 /** Tests completion in a real bash; all shells use the same table. */
 class CompletionIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void createLab() throws IOException {
@@ -36,8 +37,7 @@ class CompletionIT {
 
     /** The last word is the one that is being typed. */
     private List<String> offered(String... words) {
-        var ask =
-                """
+        var ask = """
                 cd "$1/below" && . "$1/completion" && shift
                 COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
                 _labctl
@@ -97,8 +97,7 @@ class CompletionIT {
 
     @Test
     void helpIsShortenedToAFewWords() {
-        assertThat(CommandTree.brief("Raise the lab: create, start. More."))
-                .isEqualTo("Raise the lab");
+        assertThat(CommandTree.brief("Raise the lab: create, start. More.")).isEqualTo("Raise the lab");
         assertThat(CommandTree.brief("After 3.5 s (default: 60).")).isEqualTo("After 3.5 s");
         assertThat(CommandTree.brief()).isEmpty();
     }

@@ -16,10 +16,11 @@ import turtlelab.drivers.exec.LabException;
 
 class LabctlInstallerTest {
 
-    private static final CommandTree LABCTL =
-            new CommandTree(List.of(), "", List.of(), List.of(), false);
+    private static final CommandTree LABCTL = new CommandTree(List.of(), "", List.of(), List.of(), false);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Path launcher;
     private InstallPaths installPaths;
 
@@ -37,7 +38,8 @@ class LabctlInstallerTest {
 
     private List<Path> files() throws IOException {
         try (var files = Files.walk(folder.resolve("home"))) {
-            return files.filter(it -> !Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS)).toList();
+            return files.filter(it -> !Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS))
+                    .toList();
         }
     }
 
@@ -71,8 +73,7 @@ class LabctlInstallerTest {
         var installer = new LabctlInstaller(installPaths, launcher);
         assertThatThrownBy(() -> installer.install(LABCTL))
                 .isInstanceOf(LabException.class)
-                .hasMessageStartingWith(
-                        others + " was not installed by labctl, and is left unchanged: move");
+                .hasMessageStartingWith(others + " was not installed by labctl, and is left unchanged: move");
         assertThat(files()).containsExactly(others);
         assertThat(installer.uninstall()).isEmpty();
         assertThat(others).hasContent("mine");
@@ -83,8 +84,7 @@ class LabctlInstallerTest {
         var other = launcherIn("other");
         new LabctlInstaller(installPaths, other).install(LABCTL);
         var installer = new LabctlInstaller(installPaths, launcher);
-        assertThatThrownBy(() -> installer.install(LABCTL))
-                .hasMessageContaining("points to " + other);
+        assertThatThrownBy(() -> installer.install(LABCTL)).hasMessageContaining("points to " + other);
         assertThatThrownBy(installer::uninstall).hasMessageContaining("points to " + other);
         assertThat(files()).hasSize(4);
     }
@@ -110,24 +110,13 @@ class LabctlInstallerTest {
     @Test
     void aDirectoryMissingFromThePathGetsASetupHint() {
         var bin = installPaths.programs();
-        assertThat(
-                        new ShellSetupHints(
-                                        installPaths, Map.of("SHELL", "/bin/sh", "PATH", "/bin"))
-                                .lines())
+        assertThat(new ShellSetupHints(installPaths, Map.of("SHELL", "/bin/sh", "PATH", "/bin")).lines())
                 .containsExactly(
                         bin + " is not on the PATH yet. Type this, and put it into ~/.profile:",
                         "  export PATH=\"" + bin + ":$PATH\"");
-        assertThat(
-                        new ShellSetupHints(
-                                        installPaths,
-                                        Map.of("SHELL", "/bin/sh", "PATH", "/bin:" + bin))
-                                .lines())
+        assertThat(new ShellSetupHints(installPaths, Map.of("SHELL", "/bin/sh", "PATH", "/bin:" + bin)).lines())
                 .isEmpty();
-        assertThat(
-                        new ShellSetupHints(
-                                        installPaths,
-                                        Map.of("SHELL", "/usr/bin/zsh", "PATH", "" + bin))
-                                .lines())
+        assertThat(new ShellSetupHints(installPaths, Map.of("SHELL", "/usr/bin/zsh", "PATH", "" + bin)).lines())
                 .last()
                 .isEqualTo("  fpath=(" + installPaths.zsh() + " $fpath)");
     }

@@ -24,18 +24,18 @@ class LauncherAotIT {
 
     private static final String USES_CACHE = "-XX:AOTCache=";
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @BeforeEach
     void aCheckoutThatIsBuilt() throws IOException {
-        for (var name :
-                List.of(
-                        "bin/launch",
-                        "launcher/rehearse",
-                        "launcher/freshness",
-                        "launcher/flags",
-                        "launcher/lock",
-                        "launcher/meanwhile")) {
+        for (var name : List.of(
+                "bin/launch",
+                "launcher/rehearse",
+                "launcher/freshness",
+                "launcher/flags",
+                "launcher/lock",
+                "launcher/meanwhile")) {
             write("labctl/" + name, Files.readString(Path.of(name)));
         }
         write("labctl/bin/find-java", "#!/bin/sh\necho '" + root + "/jdk'\n");
@@ -51,8 +51,7 @@ class LauncherAotIT {
 
         assertThat(launch("").out()).contains("Main").doesNotContain(USES_CACHE);
 
-        assertThat(run(ShellCommand.of("cat", postponed)).out())
-                .contains("rehearse later node turtled Rehearsal");
+        assertThat(run(ShellCommand.of("cat", postponed)).out()).contains("rehearse later node turtled Rehearsal");
     }
 
     @Test
@@ -98,16 +97,13 @@ class LauncherAotIT {
     }
 
     private void trainingDoes(String afterWriting) throws IOException {
-        write(
-                "jdk/bin/java",
-                """
+        write("jdk/bin/java", """
                 #!/bin/sh
                 echo "$@"
                 for word; do
                     case $word in -XX:AOTCacheOutput=*) : >"${word#*=}"; %s ;; esac
                 done
-                """
-                        .formatted(afterWriting));
+                """.formatted(afterWriting));
     }
 
     private ShellOutput launch(String aot) {
@@ -116,18 +112,16 @@ class LauncherAotIT {
 
     private ShellOutput launch(String module, String jar, String aot) {
         var launch = root.resolve("labctl/bin/launch").toString();
-        return run(
-                ShellCommand.of(launch, module, jar, "Main", "--")
-                        .with(
-                                Map.of(
-                                        "PATH",
-                                        root.resolve("path") + ":/usr/bin:/bin",
-                                        "TURTLE_BUILD",
-                                        "never",
-                                        "TURTLE_REHEARSAL",
-                                        "Rehearsal",
-                                        "TURTLE_AOT",
-                                        aot)));
+        return run(ShellCommand.of(launch, module, jar, "Main", "--")
+                .with(Map.of(
+                        "PATH",
+                        root.resolve("path") + ":/usr/bin:/bin",
+                        "TURTLE_BUILD",
+                        "never",
+                        "TURTLE_REHEARSAL",
+                        "Rehearsal",
+                        "TURTLE_AOT",
+                        aot)));
     }
 
     private static ShellOutput run(ShellCommand command) {

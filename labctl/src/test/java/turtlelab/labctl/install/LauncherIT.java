@@ -21,7 +21,8 @@ class LauncherIT {
 
     private static final Path SCRIPTS = Path.of("launcher").toAbsolutePath();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private static ShellOutput run(Map<String, String> environment, String script, String... args) {
         var command = new ArrayList<>(List.of(SCRIPTS.resolve(script).toString()));
@@ -31,7 +32,9 @@ class LauncherIT {
     }
 
     private String called(String path, Path program) {
-        return run(Map.of("PATH", path), "called", "labctl", program.toString()).out().strip();
+        return run(Map.of("PATH", path), "called", "labctl", program.toString())
+                .out()
+                .strip();
     }
 
     @Test
@@ -57,15 +60,14 @@ class LauncherIT {
     @Test
     void slowStepsAreReportedOnStderrOnly() {
         var log = folder.resolve("log");
-        var output =
-                run(
-                        Map.of(),
-                        "meanwhile",
-                        "building",
-                        log.toString(),
-                        "sh",
-                        "-c",
-                        "echo '[INFO] --- compiler:3:compile (a) @ node ---'; exit 3");
+        var output = run(
+                Map.of(),
+                "meanwhile",
+                "building",
+                log.toString(),
+                "sh",
+                "-c",
+                "echo '[INFO] --- compiler:3:compile (a) @ node ---'; exit 3");
         assertThat(output.exitCode()).isEqualTo(3);
         assertThat(output.out()).isEmpty();
         assertThat(output.err()).startsWith("building: 0 s");
@@ -78,8 +80,7 @@ class LauncherIT {
         var log = Files.writeString(folder.resolve("log"), line);
         var script = "log=$0; eval \"$(sed -n '/^at()/,/^}/p' \"$1\")\"; at";
         var step = ShellCommand.of("sh", "-c", script, "" + log, SCRIPTS + "/meanwhile");
-        assertThat(new LocalShell(TestTimeouts.ofSeconds(20)).run(step).out())
-                .isEqualTo(", fetching c-1.jar\n");
+        assertThat(new LocalShell(TestTimeouts.ofSeconds(20)).run(step).out()).isEqualTo(", fetching c-1.jar\n");
     }
 
     @Test

@@ -22,7 +22,8 @@ import turtlelab.labctl.cli.support.ExitCodes;
 class ElasticJoinIT {
     private static final String LEARNED = "--wait=30s";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private void bootstrapAndRestart(EtcdJoinFixture fixture, String strategy) throws Exception {
         fixture.bootstrap(strategy);
@@ -45,9 +46,7 @@ class ElasticJoinIT {
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.out()).isEmpty();
             assertThat(refused.err())
-                    .contains(
-                            "cluster join failed: no member entry is prepared for"
-                                    + " http://127.2.40.4:2380")
+                    .contains("cluster join failed: no member entry is prepared for" + " http://127.2.40.4:2380")
                     .contains("etcdctl member add n4 --peer-urls=http://127.2.40.4:2380");
             fixture.add(4);
             fixture.joinAndStart(4, "dumb", "--cluster-size=5");
@@ -66,15 +65,11 @@ class ElasticJoinIT {
 
     /** The second node is refused, and joins once the first has started. */
     private static void growByTwoAtOnce(EtcdJoinFixture fixture) throws Exception {
-        var both =
-                InParallel.map(
-                        List.of(4, 5), number -> fixture.join(number, "add", "--cluster-size=5"));
+        var both = InParallel.map(List.of(4, 5), number -> fixture.join(number, "add", "--cluster-size=5"));
         var first = both.get(0).exitCode() == 0 ? 4 : 5;
         var second = 9 - first;
         assertThat(both.get(first - 4).exitCode()).as("%s", both).isZero();
-        assertThat(both.get(second - 4).exitCode())
-                .as("%s", both)
-                .isIn(ExitCodes.REFUSED, ExitCodes.RACE);
+        assertThat(both.get(second - 4).exitCode()).as("%s", both).isIn(ExitCodes.REFUSED, ExitCodes.RACE);
         assertThat(fixture.members()).as("one newcomer at a time").hasSize(4);
         fixture.start(first, both.get(first - 4).out().strip());
         for (int number : List.of(first, second)) {

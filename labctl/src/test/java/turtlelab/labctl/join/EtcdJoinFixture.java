@@ -44,18 +44,14 @@ final class EtcdJoinFixture implements AutoCloseable {
         this.folder = folder;
         this.net = net;
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
-        service =
-                DiscoveryServer.open(
-                        new InetSocketAddress(host(100), 0),
-                        "",
-                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
-                        DiscoveryServer.Faults.NONE,
-                        Clock.SYSTEM);
-        url =
-                SimpleHttp.send(
-                                SimpleHttp.Request.get(service.url() + "/new?size=" + size),
-                                TIMEOUT)
-                        .body();
+        service = DiscoveryServer.open(
+                new InetSocketAddress(host(100), 0),
+                "",
+                new DiscoveryTokenStore(settings, Clock.SYSTEM),
+                DiscoveryServer.Faults.NONE,
+                Clock.SYSTEM);
+        url = SimpleHttp.send(SimpleHttp.Request.get(service.url() + "/new?size=" + size), TIMEOUT)
+                .body();
     }
 
     String host(int number) {
@@ -76,14 +72,12 @@ final class EtcdJoinFixture implements AutoCloseable {
 
     /** Runs {@code labctl join} for a node on its usual address. */
     LabctlRun join(int number, String strategy, String... more) {
-        var words =
-                new ArrayList<>(
-                        List.of(
-                                "join",
-                                "--name=n" + number,
-                                "--data-dir=" + data(number),
-                                "--join-strategy=" + strategy,
-                                "--dead-after=600ms"));
+        var words = new ArrayList<>(List.of(
+                "join",
+                "--name=n" + number,
+                "--data-dir=" + data(number),
+                "--join-strategy=" + strategy,
+                "--dead-after=600ms"));
         words.addAll(List.of(more));
         if (!words.contains("-o")) {
             words.addAll(List.of("-o", "flags"));
@@ -125,8 +119,7 @@ final class EtcdJoinFixture implements AutoCloseable {
         start(number, List.of(), List.of(), variables);
     }
 
-    private void start(
-            int number, List<String> before, List<String> flags, Map<String, String> environment) {
+    private void start(int number, List<String> before, List<String> flags, Map<String, String> environment) {
         var words = new ArrayList<>(before);
         words.addAll(List.of(RealComponents.etcd(), "--enable-v2"));
         words.addAll(flags);
@@ -185,14 +178,16 @@ final class EtcdJoinFixture implements AutoCloseable {
     }
 
     RemoteMember member(String name) throws Exception {
-        return members().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+        return members().stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Adds a learner by hand; etcd refuses until all members have been connected for 5 s. */
     void add(int number) throws InterruptedException {
         boolean added =
-                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
-                        .await(Duration.ofMillis(300), () -> adds(number));
+                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM).await(Duration.ofMillis(300), () -> adds(number));
         assertThat(added).isTrue();
     }
 
@@ -208,9 +203,8 @@ final class EtcdJoinFixture implements AutoCloseable {
     /** Waits until this many members have started and all are voters. */
     void awaitVoters(int count) throws Exception {
         var last = new AtomicReference<List<RemoteMember>>(List.of());
-        boolean reached =
-                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
-                        .await(Duration.ofMillis(100), () -> votersAre(count, last));
+        boolean reached = Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
+                .await(Duration.ofMillis(100), () -> votersAre(count, last));
         assertThat(reached).as("%d voters: %s", count, last.get()).isTrue();
     }
 
@@ -220,7 +214,8 @@ final class EtcdJoinFixture implements AutoCloseable {
         } catch (Exception _) { // not yet
             return false;
         }
-        var voters = last.get().stream().filter(it -> it.started() && !it.learner()).count();
+        var voters =
+                last.get().stream().filter(it -> it.started() && !it.learner()).count();
         return last.get().size() == count && voters == count;
     }
 

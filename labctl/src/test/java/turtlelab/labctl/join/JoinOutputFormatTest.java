@@ -7,20 +7,16 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the four output formats of {@code labctl join}: fixed order, no empty values. */
 class JoinOutputFormatTest {
-    private static final JoinSettings SETTINGS =
-            JoinSettings.of(
-                    Map.of(
-                            "data-dir", "/d \"a\"$b%c",
-                            "name", "n2",
-                            "initial-cluster", "n1=http://h1:2380,n2=http://h2:2380",
-                            "initial-cluster-state", "existing",
-                            "discovery", ""));
+    private static final JoinSettings SETTINGS = JoinSettings.of(Map.of(
+            "data-dir", "/d \"a\"$b%c",
+            "name", "n2",
+            "initial-cluster", "n1=http://h1:2380,n2=http://h2:2380",
+            "initial-cluster-state", "existing",
+            "discovery", ""));
 
     @Test
     void environmentIsQuotedForTheShell() {
-        assertThat(JoinOutputFormat.ENV.print(SETTINGS, false))
-                .isEqualTo(
-                        """
+        assertThat(JoinOutputFormat.ENV.print(SETTINGS, false)).isEqualTo("""
                         ETCD_INITIAL_CLUSTER="n1=http://h1:2380,n2=http://h2:2380"
                         ETCD_INITIAL_CLUSTER_STATE="existing"
                         ETCD_NAME="n2"
@@ -33,9 +29,7 @@ class JoinOutputFormatTest {
 
     @Test
     void aDropInIsQuotedForSystemd() {
-        assertThat(JoinOutputFormat.DROPIN.print(SETTINGS, false))
-                .isEqualTo(
-                        """
+        assertThat(JoinOutputFormat.DROPIN.print(SETTINGS, false)).isEqualTo("""
                         [Unit]
                         After=elastic-etcd.service
                         Requires=elastic-etcd.service
@@ -51,10 +45,9 @@ class JoinOutputFormatTest {
     @Test
     void flagsAreOneLine() {
         assertThat(JoinOutputFormat.FLAGS.print(SETTINGS, false))
-                .isEqualTo(
-                        "-initial-cluster-state=existing"
-                                + " -initial-cluster=n1=http://h1:2380,n2=http://h2:2380 -name=n2"
-                                + " -data-dir=/d \"a\"$b%c\n");
+                .isEqualTo("-initial-cluster-state=existing"
+                        + " -initial-cluster=n1=http://h1:2380,n2=http://h2:2380 -name=n2"
+                        + " -data-dir=/d \"a\"$b%c\n");
     }
 
     @Test

@@ -11,7 +11,8 @@ import turtlelab.drivers.exec.ShellCommand;
 class JitSettingTest {
     private static final ShellCommand DAEMON = ShellCommand.of("turtled").with(Map.of("A", "b"));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void onlyAShortLivedLabGetsC1() {
@@ -31,7 +32,8 @@ class JitSettingTest {
         var lab = new LabFolder(folder);
         lab.markShortLived();
 
-        assertThat(JitSetting.apply(DAEMON, lab, Map.of("TURTLED_JIT", "tiered")).environment())
+        assertThat(JitSetting.apply(DAEMON, lab, Map.of("TURTLED_JIT", "tiered"))
+                        .environment())
                 .containsEntry("TURTLED_JIT", "tiered");
     }
 }

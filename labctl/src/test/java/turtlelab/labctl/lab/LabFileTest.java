@@ -13,8 +13,7 @@ import turtlelab.drivers.exec.LabException;
 
 class LabFileTest {
 
-    private static final String NODES =
-            """
+    private static final String NODES = """
             nodes:
               - { name: turtle1, local: 127.2.3.2, vm: 10.0.0.2 }
               - { name: turtle2, local: 127.2.3.3, vm: 10.0.0.3 }
@@ -26,24 +25,18 @@ class LabFileTest {
         assertThat(lab.driver()).isEqualTo("local");
         assertThat(lab.engine()).isEqualTo(Engine.TURTLED);
         assertThat(lab.ports()).isEqualTo(new Ports(2379, 2380));
-        assertThat(lab.nodes().getLast())
-                .isEqualTo(new NodeSpec("turtle2", "127.2.3.3", "10.0.0.3"));
+        assertThat(lab.nodes().getLast()).isEqualTo(new NodeSpec("turtle2", "127.2.3.3", "10.0.0.3"));
     }
 
     @Test
     void theProjectsOwnFileDescribesThreeTurtles() {
         var lab = LabFile.read(ProgramLocator.home().orElseThrow().resolve(LabFile.NAME));
         assertThat(lab).isEqualTo(LabFile.defaults());
-        assertThat(lab.nodes())
-                .extracting(NodeSpec::vm)
-                .containsExactly("10.0.0.2", "10.0.0.3", "10.0.0.4");
+        assertThat(lab.nodes()).extracting(NodeSpec::vm).containsExactly("10.0.0.2", "10.0.0.3", "10.0.0.4");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     engin: etcd                        | lab.yaml:1: unknown key 'engin'; did
                     engine: zookeeper                  | lab.yaml:1: engine: 'zookeeper' is not
                     ports: { client: 70000, peer: 1 }  | lab.yaml:1: ports: client port 70000
@@ -96,15 +89,13 @@ class LabFileTest {
     @ValueSource(strings = {"nodes: many", "nodes: a, b, c", "nodes: 0", "nodes: 300"})
     void anInvalidNodeCountListsTheValidOnes(String text) {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", text))
-                .hasMessageStartingWith(
-                        "lab.yaml:1: nodes: '" + text.substring(7) + "' is not valid")
+                .hasMessageStartingWith("lab.yaml:1: nodes: '" + text.substring(7) + "' is not valid")
                 .hasMessageContaining("[a, b, c]");
     }
 
     @Test
     void onePortMayBeLeftOut() {
-        assertThat(LabFile.parse("lab.yaml", "ports: { client: 4001 }").ports())
-                .isEqualTo(new Ports(4001, 2380));
+        assertThat(LabFile.parse("lab.yaml", "ports: { client: 4001 }").ports()).isEqualTo(new Ports(4001, 2380));
     }
 
     @Test
@@ -142,8 +133,7 @@ class LabFileTest {
 
     @Test
     void aMissingFileSaysHowToNameOne() {
-        assertThatThrownBy(() -> LabFile.read(Path.of("/nowhere/lab.yaml")))
-                .hasMessageContaining("--lab FILE");
+        assertThatThrownBy(() -> LabFile.read(Path.of("/nowhere/lab.yaml"))).hasMessageContaining("--lab FILE");
     }
 
     @Test
@@ -154,7 +144,6 @@ class LabFileTest {
         assertThat(LabFile.parse("lab.yaml", text)).isEqualTo(LabFile.defaults());
         assertThat(LabFile.parse("lab.yaml", others)).isEqualTo(LabFile.defaults());
         var addresses = text.substring(text.indexOf("#nodes:")).replaceAll("(?m)^#", "");
-        assertThat(LabFile.parse("lab.yaml", addresses).names())
-                .isEqualTo("turtle1, turtle2, turtle3");
+        assertThat(LabFile.parse("lab.yaml", addresses).names()).isEqualTo("turtle1, turtle2, turtle3");
     }
 }

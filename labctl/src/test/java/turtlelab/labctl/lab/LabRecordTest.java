@@ -14,10 +14,11 @@ import turtlelab.labctl.setting.LabSettings;
 class LabRecordTest {
 
     private static Lab labWithEveryField() {
-        var box =
-                JsonNodeFactory.instance.objectNode().put("url", "file:///a.box").put("name", "a");
-        var settings =
-                LabSettings.NONE.with("snapshot-count", "7").with("turtle2:log-level", "debug");
+        var box = JsonNodeFactory.instance
+                .objectNode()
+                .put("url", "file:///a.box")
+                .put("name", "a");
+        var settings = LabSettings.NONE.with("snapshot-count", "7").with("turtle2:log-level", "debug");
         return new Lab(
                 "netns",
                 Engine.ETCD,
@@ -46,8 +47,7 @@ class LabRecordTest {
         var text = LabRecord.format(labWithEveryField());
         for (int length = 0; length < text.length(); length++) {
             var part = text.substring(0, length);
-            assertThatThrownBy(() -> LabRecord.parse(part))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> LabRecord.parse(part)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 }

@@ -16,8 +16,7 @@ import turtlelab.labctl.setting.LabSettings;
 /** {@code settings:} in the lab's file and in its record. */
 class LabSettingsTest {
 
-    private static final String NODES =
-            """
+    private static final String NODES = """
             nodes:
               - { name: turtle1, local: 127.2.3.2, vm: 10.0.0.2 }
               - name: turtle2
@@ -31,15 +30,14 @@ class LabSettingsTest {
               max-txn-ops: 64
             """;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aNodeSettingOverridesTheLabSetting() {
         var lab = LabFile.parse("lab.yaml", NODES);
-        assertThat(lab.settings().of("turtle1"))
-                .hasToString("quota-backend-bytes=16M log-level=warn max-txn-ops=64");
-        assertThat(lab.settings().of("turtle2"))
-                .hasToString("quota-backend-bytes=16M log-level=debug max-txn-ops=64");
+        assertThat(lab.settings().of("turtle1")).hasToString("quota-backend-bytes=16M log-level=warn max-txn-ops=64");
+        assertThat(lab.settings().of("turtle2")).hasToString("quota-backend-bytes=16M log-level=debug max-txn-ops=64");
     }
 
     @Test
@@ -50,10 +48,7 @@ class LabSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     log-level: warn  | log-levl: warn  | 10: settings.log-levl: there is no flag
                     log-level: warn  | log-level: loud | 10: settings.log-level: 'loud' is invalid
                     log-level: warn  | log-level:      | 10: settings.log-level: no value: use debug
@@ -87,9 +82,7 @@ class LabSettingsTest {
     /** The record as labctl wrote it before settings existed. */
     @Test
     void aLabRecordedWithoutSettingsStillLoads() throws IOException {
-        Files.writeString(
-                folder.resolve("lab.json"),
-                """
+        Files.writeString(folder.resolve("lab.json"), """
                 {"driver":"local","engine":"turtled","token":"etcd-cluster","heap":"256m",
                  "ports":{"client":2379,"peer":2380},"box":"bento/centos-stream-10",
                  "nodes":[{"name":"turtle1","local":"127.2.3.2","vm":"10.0.0.2"}]}

@@ -12,8 +12,7 @@ class LabTest {
 
     @Test
     void moreNodesGoOnAfterTheLast() {
-        assertThat(three.withNodes(5).nodes().getLast())
-                .isEqualTo(new NodeSpec("turtle5", "127.2.4.6", "10.0.0.6"));
+        assertThat(three.withNodes(5).nodes().getLast()).isEqualTo(new NodeSpec("turtle5", "127.2.4.6", "10.0.0.6"));
     }
 
     @Test

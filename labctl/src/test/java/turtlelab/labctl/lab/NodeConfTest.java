@@ -19,9 +19,7 @@ class NodeConfTest {
     /** The listing of the first seed document, on other addresses. */
     @Test
     void turtle1HasTheNineLinesOfTheSeedInItsOrder() {
-        assertThat(conf.render())
-                .isEqualTo(
-                        """
+        assertThat(conf.render()).isEqualTo("""
                         ETCD_DATA_DIR="/var/lib/etcd/default.etcd"
                         ETCD_LISTEN_PEER_URLS="http://127.2.5.2:2380"
                         ETCD_LISTEN_CLIENT_URLS="http://127.2.5.2:2379,http://localhost:2379"
@@ -40,16 +38,9 @@ class NodeConfTest {
     void onMachinesTurtle1HasTheAddressesOfTheSeed() {
         var own = LabFile.read(ProgramLocator.home().orElseThrow().resolve(LabFile.NAME));
         var machines = Drivers.open("vagrant", Path.of("target"));
-        var rendered =
-                NodeConf.of(
-                                own,
-                                machines,
-                                own.node("turtle1"),
-                                BootstrapConfig.newCluster(own, machines))
-                        .render();
-        assertThat(rendered)
-                .isEqualTo(
-                        """
+        var rendered = NodeConf.of(own, machines, own.node("turtle1"), BootstrapConfig.newCluster(own, machines))
+                .render();
+        assertThat(rendered).isEqualTo("""
                         ETCD_DATA_DIR="/var/lib/turtled"
                         ETCD_LISTEN_PEER_URLS="http://10.0.0.2:2380"
                         ETCD_LISTEN_CLIENT_URLS="http://10.0.0.2:2379,http://localhost:2379"
@@ -65,9 +56,7 @@ class NodeConfTest {
 
     @Test
     void aJoiningNodeNamesTheClusterItWasGiven() {
-        var joining =
-                NodeConf.of(
-                        lab, driver, lab.node("turtle2"), BootstrapConfig.joining("a=http://b:1"));
+        var joining = NodeConf.of(lab, driver, lab.node("turtle2"), BootstrapConfig.joining("a=http://b:1"));
         assertThat(joining.settings())
                 .containsEntry("ETCD_INITIAL_CLUSTER", "a=http://b:1")
                 .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
@@ -76,24 +65,21 @@ class NodeConfTest {
     @Test
     void whatIsRenderedCanBeReadAlsoBetweenCommentsAndWithoutQuotes() {
         assertThat(NodeConf.parse("# turtle\n\n" + conf.render())).isEqualTo(conf);
-        assertThat(NodeConf.parse("ETCD_NAME=turtle1\n").settings())
-                .containsEntry("ETCD_NAME", "turtle1");
+        assertThat(NodeConf.parse("ETCD_NAME=turtle1\n").settings()).containsEntry("ETCD_NAME", "turtle1");
     }
 
     /** For example in the name of a user's directory. */
     @Test
     void valuesMayContainShellMetacharacters() {
         var odd = new NodeConf(Map.of("ETCD_DATA_DIR", "/home/u/5 $ \"a\\b\"/`x`"));
-        assertThat(odd.render())
-                .isEqualTo("ETCD_DATA_DIR=\"/home/u/5 \\$ \\\"a\\\\b\\\"/\\`x\\`\"\n");
+        assertThat(odd.render()).isEqualTo("ETCD_DATA_DIR=\"/home/u/5 \\$ \\\"a\\\\b\\\"/\\`x\\`\"\n");
         assertThat(NodeConf.parse(odd.render())).isEqualTo(odd);
     }
 
     @Test
     void changingLabSettingsKeepsLinesAddedByHand() {
         var own = NodeConf.parse(conf.render() + "ETCD_MAX_TXN_OPS=7\nETCD_LOG_LEVEL=warn\n");
-        var tuned =
-                own.reconfigured(Map.of("ETCD_LOG_LEVEL", "warn"), Map.of("ETCD_METRICS", "basic"));
+        var tuned = own.reconfigured(Map.of("ETCD_LOG_LEVEL", "warn"), Map.of("ETCD_METRICS", "basic"));
         assertThat(tuned.settings())
                 .containsEntry("ETCD_MAX_TXN_OPS", "7")
                 .containsEntry("ETCD_METRICS", "basic")

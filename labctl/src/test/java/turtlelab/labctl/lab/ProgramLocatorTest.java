@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProgramLocatorTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void theProjectIsWhereTheJarsAreNow() throws IOException {
@@ -41,13 +42,10 @@ class ProgramLocatorTest {
     void aTurtledThatRunsFromItsSourcesIsBuiltFirst() throws IOException {
         var source = program("project/node/bin/turtled");
         var link = Files.createSymbolicLink(folder.resolve("turtled"), source);
-        assertThat(ProgramLocator.buildCommand(link))
-                .hasValueSatisfying(
-                        command -> {
-                            assertThat(command.args()).containsExactly(link.toString());
-                            assertThat(command.environment())
-                                    .isEqualTo(Map.of("TURTLE_BUILD", "only"));
-                        });
+        assertThat(ProgramLocator.buildCommand(link)).hasValueSatisfying(command -> {
+            assertThat(command.args()).containsExactly(link.toString());
+            assertThat(command.environment()).isEqualTo(Map.of("TURTLE_BUILD", "only"));
+        });
     }
 
     private String jar(String name) {

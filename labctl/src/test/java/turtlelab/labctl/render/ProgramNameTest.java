@@ -53,9 +53,7 @@ class ProgramNameTest {
 
     @Test
     void rawBytesAreNotChanged() {
-        ProgramName.of("x/labctl", () -> COMMANDS)
-                .wrap(plain)
-                .writeBytes("a `labctl up`".getBytes(UTF_8));
+        ProgramName.of("x/labctl", () -> COMMANDS).wrap(plain).writeBytes("a `labctl up`".getBytes(UTF_8));
         assertThat(bytes.toString(UTF_8)).isEqualTo("a `labctl up`");
     }
 

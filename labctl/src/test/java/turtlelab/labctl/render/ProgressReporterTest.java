@@ -28,7 +28,6 @@ class ProgressReporterTest {
             progress.stage("turtle1", "starting");
             progress.stage("turtle1", "healthy, more than healthy");
         }
-        assertThat(bytes.toString(UTF_8))
-                .isEqualTo("turtle1    starting\n\033[1A\033[2Kturtle1    healthy,\n");
+        assertThat(bytes.toString(UTF_8)).isEqualTo("turtle1    starting\n\033[1A\033[2Kturtle1    healthy,\n");
     }
 }

@@ -12,26 +12,20 @@ class TerminalTableTest {
 
     @Test
     void columnsAreAsWideAsTheirWidestCell() {
-        assertThat(table.lines(80))
-                .containsExactly("NAME     HEALTH", "turtle1  healthy", "t2       unhealthy");
+        assertThat(table.lines(80)).containsExactly("NAME     HEALTH", "turtle1  healthy", "t2       unhealthy");
     }
 
     @Test
     void aNarrowTerminalNarrowsTheGapsThenCutsTheWidestCells() {
-        assertThat(table.lines(17))
-                .containsExactly("NAME    HEALTH", "turtle1 healthy", "t2      unhealthy");
-        assertThat(table.lines(14))
-                .containsExactly("NAME   HEALTH", "turtl… healthy", "t2     unheal…");
+        assertThat(table.lines(17)).containsExactly("NAME    HEALTH", "turtle1 healthy", "t2      unhealthy");
+        assertThat(table.lines(14)).containsExactly("NAME   HEALTH", "turtl… healthy", "t2     unheal…");
     }
 
     @Test
     void coloursApplyToWholeWordsOnly() {
-        var meaning =
-                Map.of("healthy", AnsiColours.Colour.GREEN, "unhealthy", AnsiColours.Colour.YELLOW);
+        var meaning = Map.of("healthy", AnsiColours.Colour.GREEN, "unhealthy", AnsiColours.Colour.YELLOW);
         assertThat(AnsiColours.paint(table.lines(80), meaning))
                 .containsExactly(
-                        "NAME     HEALTH",
-                        "turtle1  \033[32mhealthy\033[0m",
-                        "t2       \033[33munhealthy\033[0m");
+                        "NAME     HEALTH", "turtle1  \033[32mhealthy\033[0m", "t2       \033[33munhealthy\033[0m");
     }
 }

@@ -52,7 +52,10 @@ class EtcdFlagsIT {
 
     private static List<String> flagsOfEtcd() {
         var help = run(List.of("etcd", "--help"));
-        return FLAG.matcher(help.out() + help.err()).results().map(it -> it.group(1)).toList();
+        return FLAG.matcher(help.out() + help.err())
+                .results()
+                .map(it -> it.group(1))
+                .toList();
     }
 
     private static ShellOutput run(List<String> args) {

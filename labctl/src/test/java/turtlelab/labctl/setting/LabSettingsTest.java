@@ -41,10 +41,7 @@ class LabSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     quota-backend-bytes       | lots    | is invalid: use 16M, 2GiB
                     quota-backend-bytes       | 16X     | is invalid: use 16M
                     quota-backend-bytes       | ''      | no value: use 16M
@@ -99,12 +96,7 @@ class LabSettingsTest {
     void conflictingValuesAreRejected() {
         assertConflict("five times", "election-timeout", "400ms");
         assertConflict("50s at most", "election-timeout", "2m");
-        assertConflict(
-                "a number of revisions",
-                "auto-compaction-retention",
-                "1h",
-                "auto-compaction-mode",
-                "revision");
+        assertConflict("a number of revisions", "auto-compaction-retention", "1h", "auto-compaction-mode", "revision");
         var slow = new LabSettings(Map.of("election-timeout", "5s", "heartbeat-interval", "1s"));
         assertThatCode(() -> slow.check("a")).doesNotThrowAnyException();
     }
@@ -119,21 +111,18 @@ class LabSettingsTest {
 
     @Test
     void withoutAValueItIsTheDefaultAgain() {
-        var settings =
-                LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "warn");
+        var settings = LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "warn");
         assertThat(settings).hasToString("quota-backend-bytes=16M log-level=warn");
         assertThat(settings.with("ETCD_QUOTA_BACKEND_BYTES", "")).hasToString("log-level=warn");
     }
 
     @Test
     void aNodeSettingOverridesTheLabWideOne() {
-        var settings =
-                LabSettings.NONE
-                        .with("log-level", "warn")
-                        .with("turtle2:ETCD_LOG_LEVEL", "debug")
-                        .with("turtle2:max-txn-ops", "7");
-        assertThat(settings)
-                .hasToString("log-level=warn turtle2:log-level=debug turtle2:max-txn-ops=7");
+        var settings = LabSettings.NONE
+                .with("log-level", "warn")
+                .with("turtle2:ETCD_LOG_LEVEL", "debug")
+                .with("turtle2:max-txn-ops", "7");
+        assertThat(settings).hasToString("log-level=warn turtle2:log-level=debug turtle2:max-txn-ops=7");
         assertThat(settings.of("turtle2")).hasToString("log-level=debug max-txn-ops=7");
         assertThat(settings.of("turtle1")).hasToString("log-level=warn");
     }

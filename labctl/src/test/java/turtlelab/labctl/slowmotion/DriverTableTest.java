@@ -25,16 +25,17 @@ import turtlelab.labctl.lab.action.RestoreAction;
 class DriverTableTest {
 
     private static final Path PAGE = Path.of("../docs/guide/machines.md");
-    private static final List<String> DRIVERS =
-            List.of("local", "netns", "docker", "vagrant", "cloud");
+    private static final List<String> DRIVERS = List.of("local", "netns", "docker", "vagrant", "cloud");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void theManualListsWhatEachDriverAllows() throws IOException {
         assumeTrue(
                 "root".equals(System.getProperty("user.name"))
-                        && HostTools.findMissing(System.getenv(), "nft", "nsenter").isEmpty(),
+                        && HostTools.findMissing(System.getenv(), "nft", "nsenter")
+                                .isEmpty(),
                 "the table shows drivers as root, with nft and nsenter");
         Files.copy(Path.of("../labs/cloud.yaml"), folder.resolve("cloud.yaml"));
         var page = Files.readString(PAGE);
@@ -51,19 +52,13 @@ class DriverTableTest {
         rows.add("---" + " | ---".repeat(DRIVERS.size()));
         rows.add(row("`--engine etcd`", lab -> !lab.driver().hasInstalledDaemon()));
         rows.add(row("`up --from`", lab -> RestoreAction.isPossibleOn(lab.driver())));
-        rows.add(
-                row(
-                        "Raft logs in `view`",
-                        lab -> InspectorConnection.isAvailable(lab, lab.lab().node("turtle1"))));
-        rows.add(
-                row(
-                        "slow motion, messages in `view`",
-                        lab -> SlowMotionMessages.isPossibleOn(lab.driver())));
+        rows.add(row(
+                "Raft logs in `view`",
+                lab -> InspectorConnection.isAvailable(lab, lab.lab().node("turtle1"))));
+        rows.add(row("slow motion, messages in `view`", lab -> SlowMotionMessages.isPossibleOn(lab.driver())));
         var faults = new LinkedHashMap<String, List<String>>();
         for (var kind : FaultKind.values()) {
-            faults.computeIfAbsent(
-                            row("", lab -> new SupportedFaults(lab).supports(kind)),
-                            _ -> new ArrayList<>())
+            faults.computeIfAbsent(row("", lab -> new SupportedFaults(lab).supports(kind)), _ -> new ArrayList<>())
                     .add("`" + kind.label() + "`");
         }
         faults.forEach((cells, kinds) -> rows.add("fault " + String.join(", ", kinds) + cells));

@@ -21,26 +21,23 @@ class RaftEventEmitterTest {
             new RaftEventEmitter("turtle1", new HashMap<>(Map.of("b", "turtle2")), emitted::add);
 
     /** Feeds a report of a node whose log ends with these entries of one term. */
-    private void report(
-            long millis, RaftStatusReport.RaftRole role, long term, long first, long last) {
-        var lines =
-                LongStream.rangeClosed(first, last)
-                        .mapToObj(index -> new RaftStatusReport.LogLine(index, term, "put", "k"))
-                        .toList();
-        var statusReport =
-                new RaftStatusReport(
-                        new RaftStatusReport.RoleState("a", role, term, "b", "a"),
-                        new RaftStatusReport.Timing(5_000_000, 9_000_000, 1, true, 0),
-                        new RaftStatusReport.LogTail(last, last, last, lines),
-                        Map.of(),
-                        1,
-                        0,
-                        role == RaftStatusReport.RaftRole.LEADER
-                                ? List.of(new RaftStatusReport.PeerIndexes("b", last + 1, first))
-                                : List.of(),
-                        false,
-                        0,
-                        false);
+    private void report(long millis, RaftStatusReport.RaftRole role, long term, long first, long last) {
+        var lines = LongStream.rangeClosed(first, last)
+                .mapToObj(index -> new RaftStatusReport.LogLine(index, term, "put", "k"))
+                .toList();
+        var statusReport = new RaftStatusReport(
+                new RaftStatusReport.RoleState("a", role, term, "b", "a"),
+                new RaftStatusReport.Timing(5_000_000, 9_000_000, 1, true, 0),
+                new RaftStatusReport.LogTail(last, last, last, lines),
+                Map.of(),
+                1,
+                0,
+                role == RaftStatusReport.RaftRole.LEADER
+                        ? List.of(new RaftStatusReport.PeerIndexes("b", last + 1, first))
+                        : List.of(),
+                false,
+                0,
+                false);
         asked.add(teller.nextRequest(Duration.ofMillis(millis).toNanos()));
         teller.emit(statusReport, Duration.ofMillis(millis).toNanos(), false);
     }
@@ -57,16 +54,9 @@ class RaftEventEmitterTest {
         report(960, RaftStatusReport.RaftRole.ASKING, 1, 1, 0);
         assertThat(emitted(LabEvent.Role.class))
                 .hasSize(5)
-                .endsWith(
-                        new LabEvent.Role(
-                                "turtle1",
-                                LabEvent.RaftRole.ASKING,
-                                1,
-                                Optional.of("turtle2"),
-                                Optional.of("turtle1")));
-        assertThat(emitted(LabEvent.Patience.class))
-                .hasSize(4)
-                .containsOnly(new LabEvent.Patience("turtle1", 5, 9));
+                .endsWith(new LabEvent.Role(
+                        "turtle1", LabEvent.RaftRole.ASKING, 1, Optional.of("turtle2"), Optional.of("turtle1")));
+        assertThat(emitted(LabEvent.Patience.class)).hasSize(4).containsOnly(new LabEvent.Patience("turtle1", 5, 9));
     }
 
     @Test
@@ -116,8 +106,6 @@ class RaftEventEmitterTest {
 
         assertThat(emitted(LabEvent.Progress.class))
                 .extracting(it -> it.peers().getFirst())
-                .containsExactly(
-                        new LabEvent.PeerIndexes("turtle2", 3, 1),
-                        new LabEvent.PeerIndexes("turtle2", 3, 2));
+                .containsExactly(new LabEvent.PeerIndexes("turtle2", 3, 1), new LabEvent.PeerIndexes("turtle2", 3, 2));
     }
 }

@@ -51,8 +51,7 @@ public final class AotTraining {
         }
     }
 
-    private static void trainCluster(Path folder, List<InetSocketAddress> ports, Scope scope)
-            throws Exception {
+    private static void trainCluster(Path folder, List<InetSocketAddress> ports, Scope scope) throws Exception {
         try (var nodes = TrainingCluster.start(folder, ports)) {
             TrainingClient.call(scope, nodes.clientUrls());
         }
@@ -62,21 +61,19 @@ public final class AotTraining {
     private static void trainDaemon(Path folder, List<InetSocketAddress> ports) throws Exception {
         var client = "http://localhost:" + ports.getFirst().getPort(); // a name, to be looked up
         var peer = "http://127.0.0.1:" + ports.getLast().getPort();
-        var tls =
-                new TlsTraining(
-                        folder.resolveSibling("tls"),
-                        "https://127.0.0.1:" + ports.get(1).getPort());
+        var tls = new TlsTraining(
+                folder.resolveSibling("tls"),
+                "https://127.0.0.1:" + ports.get(1).getPort());
         var flags = new ArrayList<>(tls.flags());
         var settings = Files.writeString(folder.resolveSibling("conf"), "ETCD_NAME=\"default\"\n");
-        flags.addAll(
-                List.of(
-                        "--env-file=" + settings,
-                        "--data-dir=" + folder,
-                        "--listen-client-urls=" + client + "," + tls.url(),
-                        "--advertise-client-urls=" + client,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=default=" + peer));
+        flags.addAll(List.of(
+                "--env-file=" + settings,
+                "--data-dir=" + folder,
+                "--listen-client-urls=" + client + "," + tls.url(),
+                "--advertise-client-urls=" + client,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer));
         Thread.ofPlatform().daemon().name("daemon").start(() -> Main.run(flags));
         TrainingClient.call(Scope.HEALTH, List.of(client));
         tls.sendRequests();

@@ -15,8 +15,7 @@ import turtlelab.node.base.ServerInfo;
 final class ConfigValidator {
     private static final int MAX_ELECTION_MILLIS = 50_000;
     private static final int MAX_VALIDITY_YEARS = 1000;
-    private static final Set<String> LEVELS =
-            Set.of("debug", "info", "warn", "error", "panic", "fatal");
+    private static final Set<String> LEVELS = Set.of("debug", "info", "warn", "error", "panic", "fatal");
 
     private ConfigValidator() {}
 
@@ -46,28 +45,22 @@ final class ConfigValidator {
         v2Deprecation(settings);
         long years = settings.number("self-signed-cert-validity");
         if (years < 1 || years > MAX_VALIDITY_YEARS) {
-            throw ConfigException.verifying(
-                    "--self-signed-cert-validity: use 1 to " + MAX_VALIDITY_YEARS);
+            throw ConfigException.verifying("--self-signed-cert-validity: use 1 to " + MAX_VALIDITY_YEARS);
         }
     }
 
     /** A member with data has its peer URLs in the cluster, and ignores the flag. */
     private static boolean hasMember(Path data) {
-        return Stream.of("member/identity", "member/snap/db")
-                .map(data::resolve)
-                .anyMatch(Files::exists);
+        return Stream.of("member/identity", "member/snap/db").map(data::resolve).anyMatch(Files::exists);
     }
 
     private static void v2Deprecation(FlagSettings settings) throws ConfigException {
         var stage = settings.text("v2-deprecation");
         if (!stage.matches("not-yet|write-only(-skip-check)?")) {
-            throw ConfigException.refused(
-                    "--v2-deprecation: use not-yet, write-only or write-only-skip-check; turtled"
-                            + " never drops v2 data");
+            throw ConfigException.refused("--v2-deprecation: use not-yet, write-only or write-only-skip-check; turtled"
+                    + " never drops v2 data");
         }
-        if (!stage.equals("not-yet")
-                && settings.isGiven("enable-v2")
-                && settings.bool("enable-v2")) {
+        if (!stage.equals("not-yet") && settings.isGiven("enable-v2") && settings.bool("enable-v2")) {
             throw ConfigException.refused("--enable-v2 conflicts with --v2-deprecation=" + stage);
         }
     }
@@ -75,9 +68,7 @@ final class ConfigValidator {
     /** Only an address or {@code localhost} can be bound; a name might mean another machine. */
     private static void bindable(FlagSettings settings, String flag) throws ConfigException {
         for (var url : settings.urls(flag).urls()) {
-            if (!url.isSocketFile()
-                    && !url.host().equals("localhost")
-                    && !isAddress(url.bareHost())) {
+            if (!url.isSocketFile() && !url.host().equals("localhost") && !isAddress(url.bareHost())) {
                 throw ConfigException.verifying("expected IP in URL for binding (" + url + ")");
             }
         }
@@ -93,26 +84,18 @@ final class ConfigValidator {
         for (var url : settings.urls(flag).urls()) {
             if (url.host().isEmpty()) {
                 throw ConfigException.verifying(
-                        "--"
-                                + flag
-                                + " [\""
-                                + url
-                                + "\"] must be \"host:port\" (unexpected empty host ("
-                                + url
-                                + "))");
+                        "--" + flag + " [\"" + url + "\"] must be \"host:port\" (unexpected empty host (" + url + "))");
             }
         }
     }
 
     private static void oneBootstrap(FlagSettings settings) throws ConfigException {
-        var set =
-                Stream.of("initial-cluster", "discovery", "discovery-endpoints", "discovery-srv")
-                        .filter(settings::isGiven)
-                        .count();
+        var set = Stream.of("initial-cluster", "discovery", "discovery-endpoints", "discovery-srv")
+                .filter(settings::isGiven)
+                .count();
         if (set > 1) {
-            throw ConfigException.verifying(
-                    "multiple discovery or bootstrap flags are set. Choose one of"
-                            + " \"initial-cluster\", \"discovery\" or \"discovery-srv\"");
+            throw ConfigException.verifying("multiple discovery or bootstrap flags are set. Choose one of"
+                    + " \"initial-cluster\", \"discovery\" or \"discovery-srv\"");
         }
     }
 
@@ -127,32 +110,25 @@ final class ConfigValidator {
         }
         if (5 * heartbeat > election) {
             throw ConfigException.verifying(
-                    ("--election-timeout[%dms] should be at least as 5 times as"
-                                    + " --heartbeat-interval[%dms]")
+                    ("--election-timeout[%dms] should be at least as 5 times as" + " --heartbeat-interval[%dms]")
                             .formatted(election, heartbeat));
         }
         if (election > MAX_ELECTION_MILLIS) {
-            throw ConfigException.verifying(
-                    "--election-timeout[%dms] is too long, and should be set less than %dms"
-                            .formatted(election, MAX_ELECTION_MILLIS));
+            throw ConfigException.verifying("--election-timeout[%dms] is too long, and should be set less than %dms"
+                    .formatted(election, MAX_ELECTION_MILLIS));
         }
     }
 
     private static void clientUrlsAdvertised(FlagSettings settings) throws ConfigException {
         // An etcd config file may omit it, but with a wildcard listener the default would be a
         // guess.
-        boolean hasDefault =
-                settings.isFromConfigFile()
-                        && settings.urls("listen-client-urls").urls().stream()
-                                .noneMatch(HttpUrl::wildcard);
-        if (settings.isGiven("listen-client-urls")
-                && !settings.isGiven("advertise-client-urls")
-                && !hasDefault) {
-            throw ConfigException.refused(
-                    "error verifying flags, --advertise-client-urls is required when"
-                            + " --listen-client-urls is set explicitly. See 'turtled --help'.\n"
-                            + "When listening on specific address(es), this etcd process must"
-                            + " advertise accessible url(s) to each connected client.");
+        boolean hasDefault = settings.isFromConfigFile()
+                && settings.urls("listen-client-urls").urls().stream().noneMatch(HttpUrl::wildcard);
+        if (settings.isGiven("listen-client-urls") && !settings.isGiven("advertise-client-urls") && !hasDefault) {
+            throw ConfigException.refused("error verifying flags, --advertise-client-urls is required when"
+                    + " --listen-client-urls is set explicitly. See 'turtled --help'.\n"
+                    + "When listening on specific address(es), this etcd process must"
+                    + " advertise accessible url(s) to each connected client.");
         }
     }
 
@@ -163,8 +139,7 @@ final class ConfigValidator {
         }
     }
 
-    private static void oneOf(FlagSettings settings, String flag, Set<String> allowed)
-            throws ConfigException {
+    private static void oneOf(FlagSettings settings, String flag, Set<String> allowed) throws ConfigException {
         var value = settings.text(flag);
         if (!allowed.contains(value)) {
             throw ConfigException.verifying("unknown " + flag + " \"" + value + "\"");
@@ -172,8 +147,7 @@ final class ConfigValidator {
     }
 
     private static void notEmpty(FlagSettings settings) throws ConfigException {
-        for (var flag :
-                List.of("listen-peer-urls", "listen-client-urls", "initial-advertise-peer-urls")) {
+        for (var flag : List.of("listen-peer-urls", "listen-client-urls", "initial-advertise-peer-urls")) {
             if (settings.urls(flag).isEmpty()) {
                 throw ConfigException.refused("--" + flag + " must name at least one URL");
             }
@@ -188,11 +162,10 @@ final class ConfigValidator {
         var wild = settings.urls("listen-peer-urls").urls().stream().filter(HttpUrl::wildcard);
         var url = wild.findFirst();
         if (url.isPresent() && !settings.isGiven("initial-advertise-peer-urls")) {
-            throw ConfigException.refused(
-                    "--initial-advertise-peer-urls is required when --listen-peer-urls listens on"
-                            + " every address ("
-                            + url.get()
-                            + "): set it to a URL that the other members can reach");
+            throw ConfigException.refused("--initial-advertise-peer-urls is required when --listen-peer-urls listens on"
+                    + " every address ("
+                    + url.get()
+                    + "): set it to a URL that the other members can reach");
         }
     }
 

@@ -12,9 +12,7 @@ record DiskMetrics(LocalReplica replica, WalMetrics log, long quotaBytes) {
         snapshots(endpoint);
         slowOperations(endpoint);
         endpoint.gauge(
-                "etcd_server_quota_backend_bytes",
-                "Current backend storage quota size in bytes.",
-                () -> quotaBytes);
+                "etcd_server_quota_backend_bytes", "Current backend storage quota size in bytes.", () -> quotaBytes);
         endpoint.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
                 "1 if the server is applying the incoming snapshot. 0 if none.",

@@ -27,26 +27,23 @@ final class IdentityResolver {
 
     private IdentityResolver() {}
 
-    static NodeIdentity identify(
-            NodeConfig config, DataDir data, RemoteCluster remote, ClientCredentials credentials)
+    static NodeIdentity identify(NodeConfig config, DataDir data, RemoteCluster remote, ClientCredentials credentials)
             throws IOException, NodeStartException, InterruptedException {
         var bootstrap = new Bootstrap(remote, new UrlComparison(IdentityResolver::address));
         var stored = data.identity();
         if (stored.isEmpty() && !config.behaviour().forceNewCluster() && hasLog(config)) {
-            throw new NodeStartException(
-                    ("%s holds a log, but not the identity of its member: it is a backup."
-                                    + " Start it once with --force-new-cluster, as a cluster of"
-                                    + " its own, or name an empty --data-dir")
-                            .formatted(data.path()));
+            throw new NodeStartException(("%s holds a log, but not the identity of its member: it is a backup."
+                            + " Start it once with --force-new-cluster, as a cluster of"
+                            + " its own, or name an empty --data-dir")
+                    .formatted(data.path()));
         }
         var flags = resolveFlags(config, stored, credentials);
         return switch (bootstrap.decide(flags, stored)) {
             case BootstrapDecision.Restart(var identity) -> {
                 logIgnoredDiscovery(config);
-                LOG.warn(
-                        "the server is already initialized as member before, starting as etcd"
-                                + " member... (--initial-cluster, its state and token, and"
-                                + " --initial-advertise-peer-urls are ignored)");
+                LOG.warn("the server is already initialized as member before, starting as etcd"
+                        + " member... (--initial-cluster, its state and token, and"
+                        + " --initial-advertise-peer-urls are ignored)");
                 yield identity;
             }
             case BootstrapDecision.NewCluster(var identity) -> logged(identity, "bootstrapping");
@@ -70,11 +67,9 @@ final class IdentityResolver {
             NodeConfig config, Optional<NodeIdentity> stored, ClientCredentials credentials)
             throws NodeStartException, InterruptedException {
         return switch (config.discovery()) {
-            case DiscoveryMethod.Elastic elastic ->
-                    joinElastic(elastic, config, stored, credentials);
+            case DiscoveryMethod.Elastic elastic -> joinElastic(elastic, config, stored, credentials);
             case DiscoveryMethod.StaticList _ -> config.bootstrap();
-            case DiscoveryMethod.Dynamic method ->
-                    stored.isPresent() ? config.bootstrap() : discover(method, config);
+            case DiscoveryMethod.Dynamic method -> stored.isPresent() ? config.bootstrap() : discover(method, config);
         };
     }
 
@@ -84,35 +79,29 @@ final class IdentityResolver {
             Optional<NodeIdentity> stored,
             ClientCredentials credentials)
             throws NodeStartException, InterruptedException {
-        return switch (new ElasticDiscovery(elastic, credentials)
-                .find(config.bootstrap(), stored)) {
+        return switch (new ElasticDiscovery(elastic, credentials).find(config.bootstrap(), stored)) {
             case ElasticDiscovery.Result.Start(var flags) -> flags;
             case ElasticDiscovery.Result.NewCluster _ ->
-                    stored.isPresent() ? config.bootstrap() : discover(elastic.source(), config);
-            case ElasticDiscovery.Result.Refused(var reason) ->
-                    throw new NodeStartException(reason);
+                stored.isPresent() ? config.bootstrap() : discover(elastic.source(), config);
+            case ElasticDiscovery.Result.Refused(var reason) -> throw new NodeStartException(reason);
         };
     }
 
     private static BootstrapFlags discover(DiscoveryMethod.Dynamic method, NodeConfig config)
             throws NodeStartException, InterruptedException {
         var flags = config.bootstrap();
-        var members =
-                switch (method) {
-                    case DiscoveryMethod.ServiceUrl(var url) ->
-                            flags.existing()
-                                    ? new InitialMembers.Known(flags)
-                                    : ServiceDiscovery.at(url, config.directories().data())
-                                            .find(flags);
-                    case DiscoveryMethod.V3Keys keys ->
-                            flags.existing()
-                                    ? new InitialMembers.Known(flags)
-                                    : ServiceDiscovery.in(keys, config.directories().data())
-                                            .find(flags);
-                    case DiscoveryMethod.DnsSrv dnsSrv -> SrvDiscovery.of(dnsSrv).find(flags);
-                    case DiscoveryMethod.Seeds _ ->
-                            new InitialMembers.Refused("no running cluster found at the seeds");
-                };
+        var members = switch (method) {
+            case DiscoveryMethod.ServiceUrl(var url) ->
+                flags.existing()
+                        ? new InitialMembers.Known(flags)
+                        : ServiceDiscovery.at(url, config.directories().data()).find(flags);
+            case DiscoveryMethod.V3Keys keys ->
+                flags.existing()
+                        ? new InitialMembers.Known(flags)
+                        : ServiceDiscovery.in(keys, config.directories().data()).find(flags);
+            case DiscoveryMethod.DnsSrv dnsSrv -> SrvDiscovery.of(dnsSrv).find(flags);
+            case DiscoveryMethod.Seeds _ -> new InitialMembers.Refused("no running cluster found at the seeds");
+        };
         return switch (members) {
             case InitialMembers.Known(var known) -> known;
             case InitialMembers.Refused(var reason) -> throw new NodeStartException(reason);
@@ -121,18 +110,14 @@ final class IdentityResolver {
 
     private static void logIgnoredDiscovery(NodeConfig config) {
         switch (config.discovery()) {
-            case DiscoveryMethod.StaticList _,
-                    DiscoveryMethod.Seeds _,
-                    DiscoveryMethod.Elastic _ -> {}
+            case DiscoveryMethod.StaticList _, DiscoveryMethod.Seeds _, DiscoveryMethod.Elastic _ -> {}
             case DiscoveryMethod.ServiceUrl _, DiscoveryMethod.V3Keys _ ->
-                    LOG.warn(
-                            "discovery token ignored since a cluster has already been initialized."
-                                    + " Valid log found at \"{}\"",
-                            config.directories().wal());
+                LOG.warn(
+                        "discovery token ignored since a cluster has already been initialized."
+                                + " Valid log found at \"{}\"",
+                        config.directories().wal());
             case DiscoveryMethod.DnsSrv(var query, var _) ->
-                    LOG.warn(
-                            "SRV records of {} are ignored: this member has started before",
-                            query.domain());
+                LOG.warn("SRV records of {} are ignored: this member has started before", query.domain());
         }
     }
 

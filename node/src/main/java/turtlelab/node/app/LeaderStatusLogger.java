@@ -37,8 +37,7 @@ final class LeaderStatusLogger {
     }
 
     static BackgroundTask start(Replica replica, PeerTransport transport) {
-        return BackgroundTask.start(
-                "leader-status-log", new LeaderStatusLogger(replica, transport)::run);
+        return BackgroundTask.start("leader-status-log", new LeaderStatusLogger(replica, transport)::run);
     }
 
     private void run(BackgroundTask task) throws InterruptedException {
@@ -64,7 +63,10 @@ final class LeaderStatusLogger {
     }
 
     private void warnNoLeader(RaftStatus status, List<PeerStatus> peers) {
-        var reached = peers.stream().filter(PeerStatus::active).map(PeerStatus::address).toList();
+        var reached = peers.stream()
+                .filter(PeerStatus::active)
+                .map(PeerStatus::address)
+                .toList();
         if (backoff.isDue(reached)) {
             LOG.warn("{}", noLeaderMessage(status, peers));
         }
@@ -94,9 +96,7 @@ final class LeaderStatusLogger {
                         Voters.quorum(voters),
                         missing.isEmpty()
                                 ? "none"
-                                : missing.stream()
-                                        .map(LeaderStatusLogger::text)
-                                        .collect(Collectors.joining(", ")));
+                                : missing.stream().map(LeaderStatusLogger::text).collect(Collectors.joining(", ")));
     }
 
     private static String text(PeerStatus peer) {

@@ -25,12 +25,10 @@ public final class Main {
 
     /** Does not return while the node runs. */
     public static void main(String[] args) {
-        UserLocale.findUndecoded(args)
-                .ifPresent(
-                        it -> {
-                            System.err.println("turtled: " + it);
-                            System.exit(1);
-                        });
+        UserLocale.findUndecoded(args).ifPresent(it -> {
+            System.err.println("turtled: " + it);
+            System.exit(1);
+        });
         NameServerOverride.disableCache();
         JsseSettings.apply();
         System.exit(run(List.of(args)));
@@ -39,8 +37,7 @@ public final class Main {
     /** Runs the command given by these arguments; returns the exit code. */
     static int run(List<String> args) {
         if (!args.isEmpty() && args.getFirst().equals("snapshot")) {
-            return new NodeSnapshotCommand(System.out, System.err)
-                    .run(args.subList(1, args.size()));
+            return new NodeSnapshotCommand(System.out, System.err).run(args.subList(1, args.size()));
         }
         if (args.size() == 3 && args.getFirst().equals(LabControlServer.COMMAND)) {
             return LabControlServer.forward(Path.of(args.get(1)), args.get(2), System.err);
@@ -51,10 +48,9 @@ public final class Main {
                 System.out.print(NodeUsage.text());
                 return 0;
             }
-            var environment =
-                    MgmtEnvironment.translate(
-                            ElasticEnvironment.translate(System.getenv()),
-                            commandLine.values().keySet());
+            var environment = MgmtEnvironment.translate(
+                    ElasticEnvironment.translate(System.getenv()),
+                    commandLine.values().keySet());
             var settings = FlagSettings.of(commandLine.values(), environment);
             if (settings.bool("version")) {
                 System.out.print(NodeVersion.text(settings.text("reported-version")));
@@ -67,8 +63,7 @@ public final class Main {
                 NameServerOverride.use(settings.text("dns-server"));
             }
             return config.host().isPresent()
-                    ? HostDaemon.run(
-                            config, config.host().get(), NodeVersion.own(), settings.warnings())
+                    ? HostDaemon.run(config, config.host().get(), NodeVersion.own(), settings.warnings())
                     : NodeDaemon.run(config, settings.warnings());
         } catch (ConfigException e) {
             System.err.println(e.getMessage());
@@ -83,15 +78,14 @@ public final class Main {
      * Accepts {@code version} and {@code help} as commands, as many programs do but etcd does not.
      */
     private static List<String> asFlags(List<String> args) {
-        return args.equals(List.of("version")) || args.equals(List.of("help"))
-                ? List.of("--" + args.getFirst())
-                : args;
+        return args.equals(List.of("version")) || args.equals(List.of("help")) ? List.of("--" + args.getFirst()) : args;
     }
 
     private static void configureLog(FlagSettings settings) {
         System.getProperties().putIfAbsent(LOG_LEVEL, logLevel(settings.text("log-level")));
         var format = settings.text("log-format");
-        if (format.equals("json") || (format.isEmpty() && settings.text("logger").equals("zap"))) {
+        if (format.equals("json")
+                || (format.isEmpty() && settings.text("logger").equals("zap"))) {
             JsonLogProvider.select(System.getProperty(LOG_LEVEL));
         }
     }

@@ -34,11 +34,7 @@ public final class Node implements AutoCloseable {
     private final Closer opened;
 
     private Node(
-            Replica replica,
-            MemberService members,
-            RaftInspector inspector,
-            ShutdownCause shutdown,
-            Closer opened) {
+            Replica replica, MemberService members, RaftInspector inspector, ShutdownCause shutdown, Closer opened) {
         this.replica = replica;
         this.members = members;
         this.inspector = inspector;
@@ -61,18 +57,18 @@ public final class Node implements AutoCloseable {
         return open(config, lab.time(), lab.disk(), lab.rules());
     }
 
-    private static Node open(NodeConfig config, TimeSource time, DiskLayer layer, RaftRules rules)
-            throws Exception {
+    private static Node open(NodeConfig config, TimeSource time, DiskLayer layer, RaftRules rules) throws Exception {
         var disk = config.directories().synced() ? layer : new UnsyncedDisk(layer);
         try (var opening = new Closer()) {
             var shutdown = new ShutdownCause(config.directories().data(), time);
             var factory = NodeFactory.of(config, time, shutdown);
-            new EtcdDataDirImporter(config.directories().data(), config.directories().wal()).run();
+            new EtcdDataDirImporter(
+                            config.directories().data(), config.directories().wal())
+                    .run();
             var data = opening.add(DataDir.open(config.directories().data()));
             var calls = factory.peerCalls();
-            var identity =
-                    IdentityResolver.identify(
-                            config, data, calls, factory.security().credentials());
+            var identity = IdentityResolver.identify(
+                    config, data, calls, factory.security().credentials());
             var validator = factory.validator(identity, data);
             var storage = factory.storage(data, disk, identity, validator);
             var replica = opening.add(factory.replica(identity, storage, validator));
@@ -85,7 +81,8 @@ public final class Node implements AutoCloseable {
             var network = opening.add(factory.transport(identity, binding));
             var members = factory.members(replica, network, calls);
             var lessor = opening.add(factory.lessor(replica));
-            var routes = new PeerRoutes(replica, members, lessor, time, config.behaviour().info());
+            var routes = new PeerRoutes(
+                    replica, members, lessor, time, config.behaviour().info());
             opening.add(factory.peerPort(network, routes));
             var engine = factory.engine(replica, log, network, binding.traffic(), rules);
             opening.add(() -> engine.transferAndClose(TRANSFER_TIMEOUT));

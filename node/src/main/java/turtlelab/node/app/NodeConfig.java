@@ -37,11 +37,7 @@ public record NodeConfig(
      * The listen and advertised client URLs; advertised peer URLs are in {@link BootstrapFlags}.
      */
     public record Urls(
-            UrlSet listenPeer,
-            UrlSet listenClient,
-            UrlSet advertiseClient,
-            UrlSet listenMetrics,
-            UrlSet listenHttp) {}
+            UrlSet listenPeer, UrlSet listenClient, UrlSet advertiseClient, UrlSet listenMetrics, UrlSet listenHttp) {}
 
     /** How the node behaves once it runs. */
     public record Behaviour(
@@ -61,16 +57,10 @@ public record NodeConfig(
      *     snapshot
      * @param progressInterval the interval between progress notifications to idle watches
      */
-    public record Timing(
-            Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval) {}
+    public record Timing(Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval) {}
 
     /** The limits on request size, streams per connection, learners, and client ping rate. */
-    public record Limits(
-            int maxTxnOps,
-            int maxRequestBytes,
-            int maxStreams,
-            int maxLearners,
-            KeepalivePolicy pings) {}
+    public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, int maxLearners, KeepalivePolicy pings) {}
 
     public String name() {
         return bootstrap.name();
@@ -95,13 +85,10 @@ public record NodeConfig(
         ConfigValidator.check(settings, directories(settings).data());
         var name = settings.text("name");
         var discovery = DiscoveryFlags.read(settings);
-        var list =
-                new BootstrapFlags.InitialList(
-                        initialCluster(settings, discovery), token(settings));
+        var list = new BootstrapFlags.InitialList(initialCluster(settings, discovery), token(settings));
         var existing = settings.text("initial-cluster-state").equals("existing");
         return new NodeConfig(
-                new BootstrapFlags(
-                        name, settings.urls("initial-advertise-peer-urls"), list, existing),
+                new BootstrapFlags(name, settings.urls("initial-advertise-peer-urls"), list, existing),
                 discovery,
                 directories(settings),
                 new Urls(
@@ -141,14 +128,12 @@ public record NodeConfig(
     }
 
     private static Directories directories(FlagSettings settings) {
-        var data =
-                settings.isGiven("data-dir")
-                        ? Path.of(settings.text("data-dir"))
-                        : Path.of(settings.text("name") + ".etcd");
-        var wal =
-                settings.text("wal-dir").isEmpty()
-                        ? data.resolve("member").resolve("wal")
-                        : Path.of(settings.text("wal-dir"));
+        var data = settings.isGiven("data-dir")
+                ? Path.of(settings.text("data-dir"))
+                : Path.of(settings.text("name") + ".etcd");
+        var wal = settings.text("wal-dir").isEmpty()
+                ? data.resolve("member").resolve("wal")
+                : Path.of(settings.text("wal-dir"));
         return new Directories(data, wal, !settings.bool("unsafe-no-fsync"));
     }
 

@@ -37,8 +37,7 @@ final class NodeDaemon {
             return EXIT_FAILURE;
         }
         var notifier = SystemdNotifier.from(System.getenv());
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> shutDown(node, notifier, data), "shutdown-hook"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(node, notifier, data), "shutdown-hook"));
         notifier.ready("serving clients on " + config.urls().listenClient());
         switch (node.shutdownReason().join()) {
             case FAILED -> Runtime.getRuntime().halt(EXIT_FAILURE);
@@ -81,8 +80,7 @@ final class NodeDaemon {
      */
     private static void shutDown(Node node, SystemdNotifier notifier, Path data) {
         notifier.stopping();
-        var closing =
-                Thread.ofPlatform().daemon().name("closing").unstarted(() -> close(node, data));
+        var closing = Thread.ofPlatform().daemon().name("closing").unstarted(() -> close(node, data));
         closing.start();
         try {
             if (!closing.join(SHUTDOWN_TIMEOUT)) {

@@ -69,11 +69,9 @@ record NodeFactory(
     private static final int MAX_KEPT_ENTRIES = 5_000;
 
     /** Loads certificates and keys, so that errors are reported before the data dir is touched. */
-    static NodeFactory of(NodeConfig config, TimeSource time, ShutdownCause shutdown)
-            throws IOException {
-        var security =
-                config.security()
-                        .open(config.urls().listenClient(), config.urls().listenPeer(), time);
+    static NodeFactory of(NodeConfig config, TimeSource time, ShutdownCause shutdown) throws IOException {
+        var security = config.security()
+                .open(config.urls().listenClient(), config.urls().listenPeer(), time);
         return new NodeFactory(config, time, shutdown, new PrometheusRegistry(), security);
     }
 
@@ -92,35 +90,29 @@ record NodeFactory(
             throws IOException {
         validator.check();
         data.adopt(identity);
-        return Storage.open(
-                disk.forState(new DiskFolder(data.member().toAbsolutePath())),
-                DataDirValidator.STATE_FILE);
+        return Storage.open(disk.forState(new DiskFolder(data.member().toAbsolutePath())), DataDirValidator.STATE_FILE);
     }
 
-    Wal wal(NodeIdentity identity, LocalReplica replica, DiskLayer disk, WalMetrics metrics)
-            throws IOException {
+    Wal wal(NodeIdentity identity, LocalReplica replica, DiskLayer disk, WalMetrics metrics) throws IOException {
         var wal = new WalInitializer(config.directories().wal(), disk);
         if (config.behaviour().forceNewCluster()) {
             wal.forceNewCluster(identity, replica.recovered());
         }
         // As in etcd, a sync that is skipped is not counted.
         var unsynced = new WalMetrics(time, DurationHistogram.ofDisk(), metrics.writtenBytes());
-        return wal.open(
-                identity, replica.recovered(), config.directories().synced() ? metrics : unsynced);
+        return wal.open(identity, replica.recovered(), config.directories().synced() ? metrics : unsynced);
     }
 
     /** Takes over the storage, and closes it on failure. */
-    LocalReplica replica(NodeIdentity identity, Storage storage, DataDirValidator validator)
-            throws IOException {
-        var settings =
-                new ReplicaSettings(
-                        identity.member(),
-                        identity.cluster(),
-                        config.behaviour().timing().election(),
-                        config.behaviour().maintenance().quotaBytes(),
-                        requestLimits().maxRequestBytes(),
-                        time,
-                        shutdown);
+    LocalReplica replica(NodeIdentity identity, Storage storage, DataDirValidator validator) throws IOException {
+        var settings = new ReplicaSettings(
+                identity.member(),
+                identity.cluster(),
+                config.behaviour().timing().election(),
+                config.behaviour().maintenance().quotaBytes(),
+                requestLimits().maxRequestBytes(),
+                time,
+                shutdown);
         try {
             validator.adopt(storage);
             HeapAdvice.warnIfTooSmall(storage);
@@ -149,75 +141,58 @@ record NodeFactory(
 
     PeerTransport transport(NodeIdentity identity, PeerListener listener) {
         var urls = config.bootstrap().advertisedPeerUrls();
-        var transport =
-                new PeerTransport(
-                        new LocalPeer(
-                                identity.cluster(), identity.member(), urls, time, security.peer()),
-                        listener);
+        var transport = new PeerTransport(
+                new LocalPeer(identity.cluster(), identity.member(), urls, time, security.peer()), listener);
         PeerMetrics.registerTraffic(transport, registry);
         return transport;
     }
 
     MemberService members(LocalReplica replica, PeerTransport transport, PeerHttpClient calls) {
-        var members =
-                new ReplicatedMembers(
-                        replica,
-                        new ReplicatedMembers.Dependencies(transport, calls, time),
-                        config.behaviour().strictReconfigCheck(),
-                        config.behaviour().limits().maxLearners());
+        var members = new ReplicatedMembers(
+                replica,
+                new ReplicatedMembers.Dependencies(transport, calls, time),
+                config.behaviour().strictReconfigCheck(),
+                config.behaviour().limits().maxLearners());
         new MetricsEndpoint(registry)
                 .counter(
                         "etcd_server_learner_promote_successes",
-                        "The total number of successful learner promotions while this member is"
-                                + " leader.",
+                        "The total number of successful learner promotions while this member is" + " leader.",
                         members::promotions);
         return members;
     }
 
     Lessor lessor(LocalReplica replica) {
-        var lessor =
-                new Lessor(
-                        replica,
-                        new HttpLeaseForwarder(security.peer(), replica.requestTimeout()),
-                        new Lessor.Options(
-                                time.ofCluster(),
-                                new SplittableRandom(),
-                                config.behaviour().timing().election(),
-                                replica.requestTimeout()));
+        var lessor = new Lessor(
+                replica,
+                new HttpLeaseForwarder(security.peer(), replica.requestTimeout()),
+                new Lessor.Options(
+                        time.ofCluster(),
+                        new SplittableRandom(),
+                        config.behaviour().timing().election(),
+                        replica.requestTimeout()));
         replica.onRoleChange(lessor::roleChanged);
         return lessor;
     }
 
     AutoCloseable peerPort(PeerTransport transport, PeerRoutes routes) throws Exception {
-        var streams =
-                new ProtocolRoute(
-                        ProtocolMatcher.startsWith(PeerTransport.magic()), transport::accept);
-        var port =
-                new PortConfig(
-                        "peer",
-                        ListenAddresses.of(config.urls().listenPeer(), security.peer()),
-                        time);
+        var streams = new ProtocolRoute(ProtocolMatcher.startsWith(PeerTransport.magic()), transport::accept);
+        var port = new PortConfig("peer", ListenAddresses.of(config.urls().listenPeer(), security.peer()), time);
         return ConnectionMux.open(port, List.of(streams), routes::addTo);
     }
 
     RaftConsensus engine(
-            LocalReplica replica,
-            LogStore log,
-            PeerTransport transport,
-            AppendTraffic traffic,
-            RaftRules rules)
+            LocalReplica replica, LogStore log, PeerTransport transport, AppendTraffic traffic, RaftRules rules)
             throws IOException {
         var timing = config.behaviour().timing();
         var tick = timing.heartbeat().dividedBy(TICKS_PER_HEARTBEAT);
         var kept = (int) Math.min(timing.snapshotCount(), MAX_KEPT_ENTRIES);
-        var raft =
-                new RaftConfig(
-                        replica.self(),
-                        Math.toIntExact(timing.election().dividedBy(tick)),
-                        TICKS_PER_HEARTBEAT,
-                        true,
-                        true,
-                        limits(timing.snapshotCount()));
+        var raft = new RaftConfig(
+                replica.self(),
+                Math.toIntExact(timing.election().dividedBy(tick)),
+                TICKS_PER_HEARTBEAT,
+                true,
+                true,
+                limits(timing.snapshotCount()));
         return RaftConsensus.open(
                 EngineConfig.defaults(raft)
                         .withRules(rules)
@@ -225,11 +200,7 @@ record NodeFactory(
                         .withLargeWindow(),
                 new EngineRuntime(time, tick, new SplittableRandom()),
                 new RaftConsensus.Dependencies(
-                        log,
-                        replica,
-                        new CountedTransport(transport, traffic),
-                        shutdown,
-                        transport.thread()));
+                        log, replica, new CountedTransport(transport, traffic), shutdown, transport.thread()));
     }
 
     /** A small {@code --snapshot-count} also shortens what is kept in memory, to see snapshots. */
@@ -259,52 +230,44 @@ record NodeFactory(
         new DiskMetrics(replica, log, quota).addTo(endpoint);
         endpoint.counter(
                 "etcd_server_heartbeat_send_failures_total",
-                "The total number of leader heartbeat send failures (likely overloaded from slow"
-                        + " disk).",
+                "The total number of leader heartbeat send failures (likely overloaded from slow" + " disk).",
                 traffic::lateHeartbeats);
     }
 
-    ClientPort clientPort(
-            LocalReplica replica, MemberService members, Lessor lessor, WatchHub watchHub, V2Api v2)
+    ClientPort clientPort(LocalReplica replica, MemberService members, Lessor lessor, WatchHub watchHub, V2Api v2)
             throws Exception {
         var limits = requestLimits();
         var wanted = config.behaviour().limits().maxRequestBytes();
         if (wanted > limits.maxRequestBytes()) {
             LOG.warn(
                     "--max-request-bytes={} is too large for this member's heap: it accepts"
-                        + " requests of up to {} bytes; give it a larger heap (TURTLED_HEAP), which"
-                        + " helps up to {}",
+                            + " requests of up to {} bytes; give it a larger heap (TURTLED_HEAP), which"
+                            + " helps up to {}",
                     wanted,
                     limits.maxRequestBytes(),
                     ReplicaSettings.MAX_ENTRY_BYTES);
         }
-        var settings =
-                new ClientPort.Settings(
-                        ListenAddresses.of(config.urls().listenClient(), security.client()),
-                        ListenAddresses.of(config.urls().listenMetrics(), security.client()),
-                        ListenAddresses.of(config.urls().listenHttp(), security.client()),
-                        limits,
-                        config.behaviour().limits().pings(),
-                        NodeVersion.own(),
-                        config.behaviour().timing().election(),
-                        config.behaviour().access());
+        var settings = new ClientPort.Settings(
+                ListenAddresses.of(config.urls().listenClient(), security.client()),
+                ListenAddresses.of(config.urls().listenMetrics(), security.client()),
+                ListenAddresses.of(config.urls().listenHttp(), security.client()),
+                limits,
+                config.behaviour().limits().pings(),
+                NodeVersion.own(),
+                config.behaviour().timing().election(),
+                config.behaviour().access());
         var nodeMetrics = new ReplicaNodeMetrics(replica);
-        var clientServices =
-                new ClientServices(
-                        replica,
-                        members,
-                        lessor,
-                        watchHub,
-                        security.authenticator(),
-                        nodeMetrics,
-                        registry,
-                        config.behaviour().info(),
-                        shutdown);
-        return ClientPort.open(
-                settings,
-                clientServices,
-                config.behaviour().enableV2() ? v2 : RouteModule.NONE,
-                time);
+        var clientServices = new ClientServices(
+                replica,
+                members,
+                lessor,
+                watchHub,
+                security.authenticator(),
+                nodeMetrics,
+                registry,
+                config.behaviour().info(),
+                shutdown);
+        return ClientPort.open(settings, clientServices, config.behaviour().enableV2() ? v2 : RouteModule.NONE, time);
     }
 
     /** Caps the size of one request at the memory budget for all requests together. */

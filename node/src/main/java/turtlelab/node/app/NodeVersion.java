@@ -23,8 +23,7 @@ final class NodeVersion {
         Go Version: none (Java %s)
         Go OS/Arch: %s/%s
         turtled Version: %s
-        """
-                .formatted(
+        """.formatted(
                         etcdVersion,
                         Runtime.version(),
                         System.getProperty("os.name", "unknown").toLowerCase(Locale.ROOT),

@@ -50,12 +50,8 @@ public final class ShutdownCause implements FatalHandler {
                                 LOG.error("this node must stop: {}", diskError);
                                 LOG.debug("{}", what, cause);
                             },
-                            () ->
-                                    LOG.error(
-                                            "this node must stop, since it cannot continue safely:"
-                                                    + " {}",
-                                            what,
-                                            cause));
+                            () -> LOG.error(
+                                    "this node must stop, since it cannot continue safely:" + " {}", what, cause));
             reason.complete(Reason.FAILED);
         }
     }
@@ -73,9 +69,8 @@ public final class ShutdownCause implements FatalHandler {
     @Override
     public void removed() {
         if (known.compareAndSet(false, true)) {
-            LOG.error(
-                    "the member has been permanently removed from the cluster; to use this machine"
-                            + " again, wipe the data dir and add a new member");
+            LOG.error("the member has been permanently removed from the cluster; to use this machine"
+                    + " again, wipe the data dir and add a new member");
             reason.complete(Reason.REMOVED);
         }
     }

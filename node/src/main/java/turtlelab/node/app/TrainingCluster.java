@@ -40,28 +40,23 @@ final class TrainingCluster implements AutoCloseable {
     static TrainingCluster start(Path folder, List<InetSocketAddress> ports) throws Exception {
         int count = ports.size() / 2;
         var peers = ports.subList(count, 2 * count);
-        var cluster =
-                IntStream.range(0, count)
-                        .mapToObj(i -> "node%d=%s".formatted(i, url(peers.get(i))))
-                        .collect(Collectors.joining(","));
+        var cluster = IntStream.range(0, count)
+                .mapToObj(i -> "node%d=%s".formatted(i, url(peers.get(i))))
+                .collect(Collectors.joining(","));
         try (var opening = new Closer()) {
             for (int i = 0; i < count; i++) {
                 var name = "node" + i;
-                var args =
-                        List.of(
-                                "--name=" + name,
-                                "--data-dir=" + folder.resolve(name),
-                                "--listen-client-urls=" + url(ports.get(i)),
-                                "--advertise-client-urls=" + url(ports.get(i)),
-                                "--listen-peer-urls=" + url(peers.get(i)),
-                                "--initial-advertise-peer-urls=" + url(peers.get(i)),
-                                "--initial-cluster=" + cluster);
+                var args = List.of(
+                        "--name=" + name,
+                        "--data-dir=" + folder.resolve(name),
+                        "--listen-client-urls=" + url(ports.get(i)),
+                        "--advertise-client-urls=" + url(ports.get(i)),
+                        "--listen-peer-urls=" + url(peers.get(i)),
+                        "--initial-advertise-peer-urls=" + url(peers.get(i)),
+                        "--initial-cluster=" + cluster);
                 var settings = FlagSettings.of(FlagParser.parse(args).values(), Map.of());
                 var config = NodeConfig.of(settings);
-                opening.add(
-                        i == 0
-                                ? startWithLabControl(config, folder)
-                                : Node.start(config, TimeSource.SYSTEM));
+                opening.add(i == 0 ? startWithLabControl(config, folder) : Node.start(config, TimeSource.SYSTEM));
             }
             return new TrainingCluster(ports.subList(0, count), opening.keep());
         }
@@ -69,10 +64,9 @@ final class TrainingCluster implements AutoCloseable {
 
     private static Node startWithLabControl(NodeConfig config, Path folder) throws Exception {
         var clock = folder.resolve("clock").toString();
-        var lab =
-                new LabControlServer(
-                        Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, clock),
-                        config.directories().data());
+        var lab = new LabControlServer(
+                Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, clock),
+                config.directories().data());
         var node = Node.start(config, lab);
         lab.listen(node.inspector()::handle);
         return node;

@@ -36,9 +36,10 @@ public final class JwtSignMethod {
     private final Optional<JWSSigner> signer;
     private final JWSVerifier verifier;
 
-    private JwtSignMethod(String name, Optional<? extends Key> signingKey, Key verifyingKey)
-            throws JOSEException {
-        header = new JWSHeader.Builder(JWSAlgorithm.parse(name)).type(JOSEObjectType.JWT).build();
+    private JwtSignMethod(String name, Optional<? extends Key> signingKey, Key verifyingKey) throws JOSEException {
+        header = new JWSHeader.Builder(JWSAlgorithm.parse(name))
+                .type(JOSEObjectType.JWT)
+                .build();
         verifier = new DefaultJWSVerifierFactory().createJWSVerifier(header, verifyingKey);
         signer = signingKey.isPresent() ? Optional.of(signer(signingKey.get())) : Optional.empty();
         if (signer.isPresent() && verify(signed(Map.of(), signer.get())).isEmpty()) {
@@ -63,23 +64,16 @@ public final class JwtSignMethod {
      * Reads and tests the keys; throws {@link TlsFileException}. Without a private key it only
      * verifies.
      */
-    public static JwtSignMethod read(
-            String name, Optional<Path> privateKey, Optional<Path> publicKey) {
+    public static JwtSignMethod read(String name, Optional<Path> privateKey, Optional<Path> publicKey) {
         var isShared = name.startsWith("HS");
-        var file =
-                (isShared ? privateKey : privateKey.or(() -> publicKey))
-                        .filter(it -> Pem.bytes(it).length > 0)
-                        .orElseThrow(
-                                () ->
-                                        new TlsFileException(
-                                                "auth: missing key data: give priv-key=FILE"));
+        var file = (isShared ? privateKey : privateKey.or(() -> publicKey))
+                .filter(it -> Pem.bytes(it).length > 0)
+                .orElseThrow(() -> new TlsFileException("auth: missing key data: give priv-key=FILE"));
         try {
             if (isShared) {
                 var bytes = Pem.bytes(file);
-                var secret =
-                        new SecretKeySpec(
-                                Arrays.copyOf(bytes, Math.max(bytes.length, HMAC_BLOCK_BYTES)),
-                                "HmacSHA" + name.substring(2));
+                var secret = new SecretKeySpec(
+                        Arrays.copyOf(bytes, Math.max(bytes.length, HMAC_BLOCK_BYTES)), "HmacSHA" + name.substring(2));
                 return new JwtSignMethod(name, Optional.of(secret), secret);
             }
             return new JwtSignMethod(
@@ -88,8 +82,7 @@ public final class JwtSignMethod {
                     publicKey.map(Pem::publicKey).orElseGet(() -> Pem.derivePublicKey(file)));
         } catch (JOSEException | IllegalArgumentException e) {
             throw new TlsFileException(
-                    "auth: invalid auth options: %s must be a key for %s, and pub-key match it"
-                            .formatted(file, name),
+                    "auth: invalid auth options: %s must be a key for %s, and pub-key match it".formatted(file, name),
                     e);
         }
     }
@@ -113,8 +106,7 @@ public final class JwtSignMethod {
     Optional<String> verify(String text) {
         try {
             var token = JWSObject.parse(text);
-            return token.getHeader().getAlgorithm().equals(header.getAlgorithm())
-                            && token.verify(verifier)
+            return token.getHeader().getAlgorithm().equals(header.getAlgorithm()) && token.verify(verifier)
                     ? Optional.of(token.getPayload().toString())
                     : Optional.empty();
         } catch (ParseException | JOSEException | RuntimeException _) {

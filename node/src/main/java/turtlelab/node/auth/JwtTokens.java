@@ -44,9 +44,8 @@ public final class JwtTokens implements TokenProvider {
         if (verified.size() > MAX_CACHED) {
             verified.clear();
         }
-        return Optional.ofNullable(
-                        verified.computeIfAbsent(
-                                SimpleTokens.digest(token), _ -> claims(token).orElse(null)))
+        return Optional.ofNullable(verified.computeIfAbsent(
+                        SimpleTokens.digest(token), _ -> claims(token).orElse(null)))
                 .filter(it -> it.isValidAt(time.now().getEpochSecond()))
                 .map(Claims::authInfo);
     }
@@ -54,7 +53,9 @@ public final class JwtTokens implements TokenProvider {
     @Override
     public boolean mayBeAhead(String token, StateView state) {
         var accounts = state.accounts();
-        return authenticate(token).filter(it -> it.revision() > accounts.revision()).isPresent();
+        return authenticate(token)
+                .filter(it -> it.revision() > accounts.revision())
+                .isPresent();
     }
 
     private Optional<Claims> claims(String token) {
@@ -66,15 +67,11 @@ public final class JwtTokens implements TokenProvider {
         var revision = json.path("revision");
         var expiry = json.path("exp");
         var notBefore = json.path("nbf");
-        return user.isTextual()
-                        && revision.isNumber()
-                        && isOptionalTime(expiry)
-                        && isOptionalTime(notBefore)
-                ? Optional.of(
-                        new Claims(
-                                new AuthInfo(AuthInfo.Method.JWT, user.asText(), revision.asLong()),
-                                notBefore.asLong(Long.MIN_VALUE),
-                                expiry.asLong(Long.MAX_VALUE)))
+        return user.isTextual() && revision.isNumber() && isOptionalTime(expiry) && isOptionalTime(notBefore)
+                ? Optional.of(new Claims(
+                        new AuthInfo(AuthInfo.Method.JWT, user.asText(), revision.asLong()),
+                        notBefore.asLong(Long.MIN_VALUE),
+                        expiry.asLong(Long.MAX_VALUE)))
                 : Optional.empty();
     }
 

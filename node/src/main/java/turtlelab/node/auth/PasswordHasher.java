@@ -28,15 +28,14 @@ public final class PasswordHasher {
     private final int cost;
     private final byte[] secret = new byte[SECRET_BYTES];
     private final Semaphore permits;
-    private final Map<String, String> cache =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1L;
+    private final Map<String, String> cache = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
 
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-                    return size() > MAX_CACHED;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
+            return size() > MAX_CACHED;
+        }
+    };
 
     /** Creates a hasher that draws salts from this source. */
     public PasswordHasher(SecureRandom random) {

@@ -50,8 +50,7 @@ public final class SimpleTokens implements TokenProvider {
     /** Generates the secret part of a new token. */
     public String newSecret() {
         var letters = new StringBuilder();
-        random.ints(LETTERS, 0, ALPHABET.length())
-                .forEach(it -> letters.append(ALPHABET.charAt(it)));
+        random.ints(LETTERS, 0, ALPHABET.length()).forEach(it -> letters.append(ALPHABET.charAt(it)));
         return letters.toString();
     }
 
@@ -73,9 +72,7 @@ public final class SimpleTokens implements TokenProvider {
 
     @Override
     public Optional<AuthInfo> authenticate(String token) {
-        return token.indexOf('.') == LETTERS
-                ? use(digest(token.substring(0, LETTERS)))
-                : Optional.empty();
+        return token.indexOf('.') == LETTERS ? use(digest(token.substring(0, LETTERS))) : Optional.empty();
     }
 
     private synchronized Optional<AuthInfo> use(Bytes digest) {

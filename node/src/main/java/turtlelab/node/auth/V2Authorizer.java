@@ -46,15 +46,15 @@ public final class V2Authorizer {
         }
         return switch (caller) {
             case V2Credentials.Anonymous() ->
-                    known.role(V2Role.GUEST)
-                            .filter(guest -> guest.hasAccess(access.key(), access.write()))
-                            .isPresent();
+                known.role(V2Role.GUEST)
+                        .filter(guest -> guest.hasAccess(access.key(), access.write()))
+                        .isPresent();
             case V2Credentials.Malformed() -> false;
             case V2Credentials.Basic _, V2Credentials.Certified _ ->
-                    user(known, caller).stream()
-                            .flatMap(user -> user.effectiveRoles().stream())
-                            .flatMap(name -> known.role(name).stream())
-                            .anyMatch(role -> covers(role, access));
+                user(known, caller).stream()
+                        .flatMap(user -> user.effectiveRoles().stream())
+                        .flatMap(name -> known.role(name).stream())
+                        .anyMatch(role -> covers(role, access));
         };
     }
 
@@ -65,15 +65,13 @@ public final class V2Authorizer {
     }
 
     /** Empty if there is no such user, or the password is wrong. */
-    private Optional<V2User> user(V2AuthView known, V2Credentials caller)
-            throws InterruptedException {
+    private Optional<V2User> user(V2AuthView known, V2Credentials caller) throws InterruptedException {
         if (!(caller instanceof V2Credentials.Basic basic)) {
-            return caller instanceof V2Credentials.Certified(var name)
-                    ? known.user(name)
-                    : Optional.empty();
+            return caller instanceof V2Credentials.Certified(var name) ? known.user(name) : Optional.empty();
         }
         var user = known.user(basic.user());
-        return user.isPresent() && passwordHasher.matches(basic.password(), user.get().hash())
+        return user.isPresent()
+                        && passwordHasher.matches(basic.password(), user.get().hash())
                 ? user
                 : Optional.empty();
     }

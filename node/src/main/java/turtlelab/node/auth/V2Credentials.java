@@ -34,9 +34,7 @@ public sealed interface V2Credentials {
             var decoded = Base64.getDecoder().decode(header.substring("basic ".length()));
             var text = new String(decoded, StandardCharsets.UTF_8);
             int colon = text.indexOf(':');
-            return colon < 0
-                    ? new Malformed()
-                    : new Basic(text.substring(0, colon), text.substring(colon + 1));
+            return colon < 0 ? new Malformed() : new Basic(text.substring(0, colon), text.substring(colon + 1));
         } catch (IllegalArgumentException _) {
             return new Malformed();
         }

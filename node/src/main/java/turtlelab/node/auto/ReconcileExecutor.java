@@ -43,25 +43,22 @@ final class ReconcileExecutor {
             case PlanAction.Write write -> write(write, term);
             case PlanAction.Change(var step) -> change(step, term);
             case PlanAction.Transfer(var to) ->
-                    await(replica.transferLeadership(new MemberId(to.id()))).map(Object::toString);
+                await(replica.transferLeadership(new MemberId(to.id()))).map(Object::toString);
         };
     }
 
     private Optional<String> change(ReconcileStep step, long term) throws InterruptedException {
-        MembershipChange change =
-                switch (step) {
-                    case ReconcileStep.Nominate(var volunteer) -> learner(volunteer.peerUrls());
-                    case ReconcileStep.Promote(var member, _) ->
-                            new MembershipChange.Promote(new MemberId(member.id()));
-                    case ReconcileStep.Remove(var member, _, _) ->
-                            new MembershipChange.Remove(new MemberId(member.id()));
-                    case ReconcileStep.Settled _,
-                            ReconcileStep.Hold _,
-                            ReconcileStep.AcceptSize _,
-                            ReconcileStep.Forget _,
-                            ReconcileStep.TransferLeader _ ->
-                            throw new IllegalArgumentException(step + " changes no members");
-                };
+        MembershipChange change = switch (step) {
+            case ReconcileStep.Nominate(var volunteer) -> learner(volunteer.peerUrls());
+            case ReconcileStep.Promote(var member, var _) -> new MembershipChange.Promote(new MemberId(member.id()));
+            case ReconcileStep.Remove(var member, var _, var _) ->
+                new MembershipChange.Remove(new MemberId(member.id()));
+            case ReconcileStep.Settled _,
+                    ReconcileStep.Hold _,
+                    ReconcileStep.AcceptSize _,
+                    ReconcileStep.Forget _,
+                    ReconcileStep.TransferLeader _ -> throw new IllegalArgumentException(step + " changes no members");
+        };
         return switch (await(replica.changeInTerm(change, term))) {
             case Outcome.Change.Changed _ -> Optional.empty();
             case Outcome.Change.Rejected(var refusal) -> Optional.of(refusal.toString());
@@ -83,20 +80,19 @@ final class ReconcileExecutor {
                     switch (update) {
                         case KeyOp.Put(var key, var value) -> put(key, value, 0);
                         case KeyOp.PutWithTtl(var key, var value, var length) ->
-                                put(key, value, lease(length.toSeconds()));
+                            put(key, value, lease(length.toSeconds()));
                         case KeyOp.Delete(var key) -> new Operation.Delete(single(key), false);
                     });
         }
-        var compares = write.conditions().stream().map(ReconcileExecutor::compare).toList();
+        var compares =
+                write.conditions().stream().map(ReconcileExecutor::compare).toList();
         var txn = new Operation.Txn(compares, operations, List.of());
         return refusal(await(replica.execute(new Command.WriteInTerm(txn, term))));
     }
 
     private static Compare compare(PlanAction.Unchanged condition) {
         return new Compare(
-                single(condition.key()),
-                Compare.Relation.EQUAL,
-                new Compare.Operand.ModRevision(condition.modified()));
+                single(condition.key()), Compare.Relation.EQUAL, new Compare.Operand.ModRevision(condition.modified()));
     }
 
     private static Operation put(String key, String value, long lease) {
@@ -110,20 +106,16 @@ final class ReconcileExecutor {
     /** Grants a lease for one key; if the put never follows, the lease expires unused. */
     private long lease(long seconds) throws InterruptedException {
         var id = random.nextLong(1, Long.MAX_VALUE);
-        await(
-                replica.execute(
-                        Command.sentBy(
-                                AuthInfo.node(replica.state().accounts()),
-                                new Command.GrantLease(id, Math.max(1, seconds)))));
+        await(replica.execute(Command.sentBy(
+                AuthInfo.node(replica.state().accounts()), new Command.GrantLease(id, Math.max(1, seconds)))));
         return id;
     }
 
     private static Optional<String> refusal(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Applied(ApplyResult.Refused(var rejection), _, _) ->
-                    Optional.of(rejection.toString());
-            case Outcome.Applied(ApplyResult.Kv(KvResult.TxnDone(var succeeded, _, _), _), _, _) ->
-                    succeeded ? Optional.empty() : Optional.of("a key was changed concurrently");
+            case Outcome.Applied(ApplyResult.Refused(var rejection), var _, var _) -> Optional.of(rejection.toString());
+            case Outcome.Applied(ApplyResult.Kv(KvResult.TxnDone(var succeeded, var _, var _), var _), var _, var _) ->
+                succeeded ? Optional.empty() : Optional.of("a key was changed concurrently");
             case Outcome.Applied _ -> Optional.empty();
             case Outcome.NotApplied(var refusal) -> Optional.of(refusal.toString());
             case Outcome.Unknown(var reason) -> Optional.of(reason.toString());

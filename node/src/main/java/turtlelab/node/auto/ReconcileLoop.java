@@ -100,9 +100,7 @@ public final class ReconcileLoop implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | RuntimeException bug) {
-            LOG.error(
-                    "automatic clustering stopped after an internal error; restart this member",
-                    bug);
+            LOG.error("automatic clustering stopped after an internal error; restart this member", bug);
         }
     }
 
@@ -134,8 +132,7 @@ public final class ReconcileLoop implements AutoCloseable {
         return act(now, Reconciler.decide(now));
     }
 
-    private boolean act(ReconcileInput now, ReconcileDecision decision)
-            throws InterruptedException {
+    private boolean act(ReconcileInput now, ReconcileDecision decision) throws InterruptedException {
         warnOnInvalidSize(now);
         publish(decision);
         var calls = ReconcilePlan.of(now, decision, term);
@@ -155,7 +152,10 @@ public final class ReconcileLoop implements AutoCloseable {
     private void warnOnInvalidSize(ReconcileInput now) {
         var warning = now.state().size().error().orElse("");
         if (!warning.isEmpty() && !warning.equals(lastWarning)) {
-            LOG.warn("ignored {}; the desired size stays {}", warning, now.state().size().wanted());
+            LOG.warn(
+                    "ignored {}; the desired size stays {}",
+                    warning,
+                    now.state().size().wanted());
         }
         lastWarning = warning;
     }
@@ -167,10 +167,7 @@ public final class ReconcileLoop implements AutoCloseable {
             return;
         }
         lastPublished = text;
-        LOG.info(
-                "automatic clustering: {}: {}",
-                DecisionLogEntry.describe(decision.step()),
-                decision.why());
+        LOG.info("automatic clustering: {}: {}", DecisionLogEntry.describe(decision.step()), decision.why());
         if (!(decision.step() instanceof ReconcileStep.TransferLeader)) {
             var note = new PlanAction.KeyOp.Put(AutoClusterKeys.NOW, text);
             executor.execute(new PlanAction.Write(List.of(note), List.of()), term)

@@ -37,15 +37,14 @@ record ReconcilerView(StateView state, RaftStatus status) {
     private List<StoredKey> under(String prefix) {
         var range = new KeyRange(Bytes.utf8(prefix), Bytes.wrap(prefixEnd(prefix)));
         return switch (state.kv().range(new Operation.Range(range, RangeOptions.ALL))) {
-            case KvResponse.Success(KvResult.Ranged(var found, _, _, _)) ->
-                    found.stream().map(ReconcilerView::stored).toList();
+            case KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _)) ->
+                found.stream().map(ReconcilerView::stored).toList();
             case KvResponse.Success _, KvResponse.Refused _ -> List.of();
         };
     }
 
     private static StoredKey stored(KeyValue key) {
-        return new StoredKey(
-                key.key().utf8(), key.value().utf8(), key.createRevision(), key.modRevision());
+        return new StoredKey(key.key().utf8(), key.value().utf8(), key.createRevision(), key.modRevision());
     }
 
     /** The first key that no longer has the prefix. */
@@ -68,9 +67,7 @@ record ReconcilerView(StateView state, RaftStatus status) {
                 member.peerUrls(),
                 self
                         ? ObservedMember.Role.LEADER
-                        : member.learner()
-                                ? ObservedMember.Role.LEARNER
-                                : ObservedMember.Role.FOLLOWER,
+                        : member.learner() ? ObservedMember.Role.LEARNER : ObservedMember.Role.FOLLOWER,
                 member.started(),
                 self || isActive(progress, member.id()),
                 self || isCaughtUp(progress, member.id()));
@@ -86,8 +83,6 @@ record ReconcilerView(StateView state, RaftStatus status) {
 
     private boolean isCaughtUp(Map<MemberId, PeerProgress> progress, MemberId id) {
         var peer = progress.get(id);
-        return peer != null
-                && peer.matchIndex() > 0
-                && peer.matchIndex() >= status.lastIndex() * CAUGHT_UP_RATIO;
+        return peer != null && peer.matchIndex() > 0 && peer.matchIndex() >= status.lastIndex() * CAUGHT_UP_RATIO;
     }
 }

@@ -5,8 +5,8 @@ public final class DataLossException extends IllegalStateException {
     /** The repair for any damaged data directory. */
     public static final String REPAIR =
             "If the cluster has a quorum without this member, remove the member, move its data"
-                + " directory away and add it again (in a lab: `labctl replace NAME`); otherwise"
-                + " restore the cluster from a snapshot";
+                    + " directory away and add it again (in a lab: `labctl replace NAME`); otherwise"
+                    + " restore the cluster from a snapshot";
 
     private static final long serialVersionUID = 1;
 

@@ -9,33 +9,28 @@ import java.util.stream.Stream;
 
 /** A translator from file system failures to messages with the file, the reason and the fix. */
 public final class DiskErrors {
-    private static final String RESTART_HINT =
-            ", then start this node again: nothing that was acknowledged is lost";
+    private static final String RESTART_HINT = ", then start this node again: nothing that was acknowledged is lost";
     private static final int MAX_CAUSE_DEPTH = 20;
 
-    private static final List<KnownError> KNOWN =
-            List.of(
-                    new KnownError(
-                            "No space left on device",
-                            "the disk is full",
-                            "free some space" + RESTART_HINT),
-                    new KnownError(
-                            "Disk quota exceeded",
-                            "the disk quota is used up",
-                            "free some space or raise the quota" + RESTART_HINT),
-                    new KnownError(
-                            "Read-only file system",
-                            "the file system is read-only, which can indicate a failing disk",
-                            "see `dmesg`, make it writable" + RESTART_HINT),
-                    new KnownError(
-                            "Too many open files",
-                            "no more files can be opened",
-                            "allow more (`ulimit -n`, or LimitNOFILE= of the unit)" + RESTART_HINT),
-                    new KnownError(
-                            "Input/output error",
-                            "the disk is failing",
-                            "see `dmesg`; if starting this node again does not help, move it to"
-                                    + " another disk: remove the member and add it again"));
+    private static final List<KnownError> KNOWN = List.of(
+            new KnownError("No space left on device", "the disk is full", "free some space" + RESTART_HINT),
+            new KnownError(
+                    "Disk quota exceeded",
+                    "the disk quota is used up",
+                    "free some space or raise the quota" + RESTART_HINT),
+            new KnownError(
+                    "Read-only file system",
+                    "the file system is read-only, which can indicate a failing disk",
+                    "see `dmesg`, make it writable" + RESTART_HINT),
+            new KnownError(
+                    "Too many open files",
+                    "no more files can be opened",
+                    "allow more (`ulimit -n`, or LimitNOFILE= of the unit)" + RESTART_HINT),
+            new KnownError(
+                    "Input/output error",
+                    "the disk is failing",
+                    "see `dmesg`; if starting this node again does not help, move it to"
+                            + " another disk: remove the member and add it again"));
 
     private DiskErrors() {}
 
@@ -59,14 +54,12 @@ public final class DiskErrors {
         return KNOWN.stream()
                 .filter(known -> causes(failure).anyMatch(known::matches))
                 .findFirst()
-                .map(
-                        known ->
-                                "%s: %s: %s; %s"
-                                        .formatted(
-                                                known.meaning,
-                                                file(failure).orElse("a file in " + folder),
-                                                known.reason,
-                                                known.advice));
+                .map(known -> "%s: %s: %s; %s"
+                        .formatted(
+                                known.meaning,
+                                file(failure).orElse("a file in " + folder),
+                                known.reason,
+                                known.advice));
     }
 
     /** Adds the file name, which the operating system omits, to the failure. */
@@ -88,7 +81,6 @@ public final class DiskErrors {
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, it -> it != null, Throwable::getCause)
-                .limit(MAX_CAUSE_DEPTH);
+        return Stream.iterate(failure, it -> it != null, Throwable::getCause).limit(MAX_CAUSE_DEPTH);
     }
 }

@@ -45,8 +45,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         refuseBadHost(text, authority);
         var colon = portColon(authority);
         if (colon < 0) {
-            throw new IllegalArgumentException(
-                    "URL address does not have the form \"host:port\": " + text);
+            throw new IllegalArgumentException("URL address does not have the form \"host:port\": " + text);
         }
         if (authority.length() < rest.length()) {
             throw new IllegalArgumentException("URL must not contain a path: " + text);
@@ -122,9 +121,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         }
         var why = "URL scheme must be http, https, unix, or unixs: ";
         if (SocketUrl.parse(text).isPresent()) {
-            why =
-                    "members of turtled reach each other by TCP, not by Unix sockets; use http or"
-                            + " https: ";
+            why = "members of turtled reach each other by TCP, not by Unix sockets; use http or" + " https: ";
         } else if (scheme.matches("unixs?")) {
             why = "URL does not name the file of a socket: ";
         }
@@ -152,8 +149,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         for (int i = 0; i < authority.length(); i++) {
             var c = authority.charAt(i);
             if (c <= ' ' || c == 0x7f || "\"<>\\^`{|}@%".indexOf(c) >= 0) {
-                throw parseError(
-                        text, "invalid character " + quoted(String.valueOf(c)) + " in host name");
+                throw parseError(text, "invalid character " + quoted(String.valueOf(c)) + " in host name");
             }
         }
         var colon = authority.lastIndexOf(':');

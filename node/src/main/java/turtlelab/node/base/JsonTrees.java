@@ -42,8 +42,7 @@ public final class JsonTrees {
         T convert(JsonNode tree) throws E;
     }
 
-    public static <T, E extends Exception> T parse(byte[] body, Converter<T, E> converter)
-            throws IOException, E {
+    public static <T, E extends Exception> T parse(byte[] body, Converter<T, E> converter) throws IOException, E {
         int bytes = body.length <= SMALL_BYTES ? 0 : measure(body);
         if (bytes > 0 && !reserve(bytes)) {
             throw new TooLargeException();

@@ -14,8 +14,7 @@ public final class QuotationMarks {
     /** Prefixes the error with its likely cause if the value contains quotation marks. */
     public static String explain(String value, String error) {
         return ANY.matcher(value).find()
-                ? "leave out the quotation marks, they count as part of the value (%s)"
-                        .formatted(error)
+                ? "leave out the quotation marks, they count as part of the value (%s)".formatted(error)
                 : error;
     }
 }

@@ -6,18 +6,17 @@ import java.time.Instant;
 /** A source of monotonic and wall-clock time: the system's in production, manual in tests. */
 public interface TimeSource {
     /** The machine's clocks. */
-    TimeSource SYSTEM =
-            new TimeSource() {
-                @Override
-                public long nanos() {
-                    return System.nanoTime();
-                }
+    TimeSource SYSTEM = new TimeSource() {
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
 
-                @Override
-                public Instant now() {
-                    return Instant.now();
-                }
-            };
+        @Override
+        public Instant now() {
+            return Instant.now();
+        }
+    };
 
     /** Monotonic nanoseconds from an arbitrary origin; for deadlines and durations only. */
     long nanos();

@@ -32,8 +32,9 @@ public record UrlSet(List<HttpUrl> urls) {
      * @throws IllegalArgumentException with etcd's text
      */
     public static UrlSet forClients(String commaSeparated) {
-        return new UrlSet(
-                Arrays.stream(commaSeparated.split(",", -1)).map(HttpUrl::forClients).toList());
+        return new UrlSet(Arrays.stream(commaSeparated.split(",", -1))
+                .map(HttpUrl::forClients)
+                .toList());
     }
 
     /**

@@ -75,15 +75,13 @@ public final class BoltFile {
      */
     public void read(BoltSink sink) throws IOException {
         var pageReader = new BoltPageReader(file, meta);
-        BoltTreeWalker.Visitor buckets =
-                (name, value, isBucket) -> {
-                    if (!isBucket || value.length() < BUCKET_HEADER) {
-                        throw new CorruptBoltException("an entry is outside of all buckets");
-                    }
-                    sink.bucket(name);
-                    new BoltTreeWalker(pageReader, entries(sink))
-                            .from(root(pageReader, value.asByteBuffer()));
-                };
+        BoltTreeWalker.Visitor buckets = (name, value, isBucket) -> {
+            if (!isBucket || value.length() < BUCKET_HEADER) {
+                throw new CorruptBoltException("an entry is outside of all buckets");
+            }
+            sink.bucket(name);
+            new BoltTreeWalker(pageReader, entries(sink)).from(root(pageReader, value.asByteBuffer()));
+        };
         new BoltTreeWalker(pageReader, buckets).from(pageReader.load(meta.root()));
         pageReader.checkFreeList();
     }
@@ -101,6 +99,7 @@ public final class BoltFile {
         var id = bucket.order(ByteOrder.LITTLE_ENDIAN).getLong();
         return id != 0
                 ? pageReader.load(id)
-                : BoltPage.inline("an inline bucket", bucket.position(BUCKET_HEADER).slice());
+                : BoltPage.inline(
+                        "an inline bucket", bucket.position(BUCKET_HEADER).slice());
     }
 }

@@ -39,8 +39,7 @@ record BoltMeta(int pageSize, long root, long freeList, long pages, long transac
             throw new CorruptBoltException("page " + id + " has the unknown version " + version);
         }
         if (pageSize < MIN_PAGE_SIZE || pageSize > MAX_PAGE_SIZE) {
-            throw new CorruptBoltException(
-                    "page " + id + " has a page size of " + pageSize + " bytes");
+            throw new CorruptBoltException("page " + id + " has a page size of " + pageSize + " bytes");
         }
         page.getInt(); // flags
         var root = page.getLong();
@@ -51,7 +50,12 @@ record BoltMeta(int pageSize, long root, long freeList, long pages, long transac
     /** Encodes it as the page with this ID. */
     ByteBuffer page(int id) {
         var page = BoltPage.blank(id, BoltPage.META, 0, 1);
-        page.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0).putLong(root).putLong(0);
+        page.putInt(MAGIC)
+                .putInt(VERSION)
+                .putInt(pageSize)
+                .putInt(0)
+                .putLong(root)
+                .putLong(0);
         page.putLong(freeList).putLong(pages).putLong(transaction);
         return page.putLong(checksum(page)).clear();
     }

@@ -106,10 +106,7 @@ final class BoltPage {
         if (count > MAX_ENTRY_BYTES) {
             throw damaged("has an entry of " + count + " bytes");
         }
-        var part =
-                isBuffered(offset, count)
-                        ? front.slice((int) offset, (int) count)
-                        : tail.read(offset, (int) count);
+        var part = isBuffered(offset, count) ? front.slice((int) offset, (int) count) : tail.read(offset, (int) count);
         return part.order(ByteOrder.LITTLE_ENDIAN);
     }
 }

@@ -80,15 +80,13 @@ final class BoltPageReader {
             claim(list.int64(BoltPage.HEADER + (first + i) * Long.BYTES));
         }
         if (visited.nextClearBit(FIRST) < meta.pages()) {
-            throw new CorruptBoltException(
-                    "page " + visited.nextClearBit(FIRST) + " is neither used nor free");
+            throw new CorruptBoltException("page " + visited.nextClearBit(FIRST) + " is neither used nor free");
         }
     }
 
     private void claim(long id) throws CorruptBoltException {
         if (id < FIRST || id >= meta.pages()) {
-            throw new CorruptBoltException(
-                    "it points at page %d, and has %d pages".formatted(id, meta.pages()));
+            throw new CorruptBoltException("it points at page %d, and has %d pages".formatted(id, meta.pages()));
         }
         if (visited.get((int) id)) {
             throw new CorruptBoltException("page " + id + " is reached twice");

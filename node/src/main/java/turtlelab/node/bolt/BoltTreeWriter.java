@@ -98,8 +98,7 @@ final class BoltTreeWriter {
 
     private long write(List<Element> node) throws IOException {
         var pages = Math.ceilDiv(bytes(node), BoltPage.SIZE);
-        return allocator.put(
-                pages, id -> filled(BoltPage.blank(id, kind, node.size(), pages), node));
+        return allocator.put(pages, id -> filled(BoltPage.blank(id, kind, node.size(), pages), node));
     }
 
     private ByteBuffer filled(ByteBuffer page, List<Element> node) throws IOException {

@@ -99,8 +99,7 @@ public final class BoltWriter {
 
         private void finishBucket() throws IOException {
             if (!name.isEmpty()) {
-                var header =
-                        ByteBuffer.allocate(BoltFile.BUCKET_HEADER).order(ByteOrder.LITTLE_ENDIAN);
+                var header = ByteBuffer.allocate(BoltFile.BUCKET_HEADER).order(ByteOrder.LITTLE_ENDIAN);
                 header.putLong(entries.finish());
                 buckets.add(name, new BoltValue.Encoded(Bytes.wrap(header.array())));
             }

@@ -55,9 +55,8 @@ public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> remove
             case MembershipChange.AddLearner(var id, var urls) -> refuseAdd(id, urls);
             case MembershipChange.Promote(var id) -> refusePromote(id);
             case MembershipChange.Update(var id, var urls) ->
-                    contains(id) ? refuseUrls(id, urls) : Optional.of(absence(id));
-            case MembershipChange.Remove(var id) ->
-                    contains(id) ? Optional.empty() : Optional.of(absence(id));
+                contains(id) ? refuseUrls(id, urls) : Optional.of(absence(id));
+            case MembershipChange.Remove(var id) -> contains(id) ? Optional.empty() : Optional.of(absence(id));
         };
     }
 
@@ -66,14 +65,12 @@ public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> remove
         var next = new TreeMap<>(members);
         var gone = new HashSet<>(removed);
         switch (change) {
-            case MembershipChange.AddVoter(var id, var urls) ->
-                    next.put(id, new Peer(id, urls, false));
-            case MembershipChange.AddLearner(var id, var urls) ->
-                    next.put(id, new Peer(id, urls, true));
+            case MembershipChange.AddVoter(var id, var urls) -> next.put(id, new Peer(id, urls, false));
+            case MembershipChange.AddLearner(var id, var urls) -> next.put(id, new Peer(id, urls, true));
             case MembershipChange.Promote(var id) ->
-                    next.computeIfPresent(id, (_, peer) -> new Peer(id, peer.peerUrls(), false));
+                next.computeIfPresent(id, (_, peer) -> new Peer(id, peer.peerUrls(), false));
             case MembershipChange.Update(var id, var urls) ->
-                    next.computeIfPresent(id, (_, peer) -> new Peer(id, urls, peer.learner()));
+                next.computeIfPresent(id, (_, peer) -> new Peer(id, urls, peer.learner()));
             case MembershipChange.Remove(var id) -> {
                 next.remove(id);
                 gone.add(id);
@@ -98,10 +95,9 @@ public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> remove
     }
 
     private Optional<ChangeRefusal> refuseUrls(MemberId id, List<String> urls) {
-        var taken =
-                members.values().stream()
-                        .filter(peer -> !peer.id().equals(id))
-                        .anyMatch(peer -> !Collections.disjoint(peer.peerUrls(), urls));
+        var taken = members.values().stream()
+                .filter(peer -> !peer.id().equals(id))
+                .anyMatch(peer -> !Collections.disjoint(peer.peerUrls(), urls));
         return taken ? Optional.of(ChangeRefusal.PEER_URL_EXISTS) : Optional.empty();
     }
 

@@ -19,11 +19,9 @@ public sealed interface RaftMessage {
     long term();
 
     /** A pre-vote request; it changes no state on either side (thesis 9.6). */
-    record PreVoteRequest(MemberId from, MemberId to, long term, LogPosition last)
-            implements RaftMessage {}
+    record PreVoteRequest(MemberId from, MemberId to, long term, LogPosition last) implements RaftMessage {}
 
-    record PreVoteResponse(MemberId from, MemberId to, long term, boolean granted)
-            implements RaftMessage {}
+    record PreVoteResponse(MemberId from, MemberId to, long term, boolean granted) implements RaftMessage {}
 
     /**
      * @param transfer the leader requested this election, so leader stickiness does not apply
@@ -31,8 +29,7 @@ public sealed interface RaftMessage {
     record VoteRequest(MemberId from, MemberId to, long term, LogPosition last, boolean transfer)
             implements RaftMessage {}
 
-    record VoteResponse(MemberId from, MemberId to, long term, boolean granted)
-            implements RaftMessage {}
+    record VoteResponse(MemberId from, MemberId to, long term, boolean granted) implements RaftMessage {}
 
     /**
      * The entries that follow {@code previous}; empty when only probing for {@code previous}.
@@ -40,12 +37,7 @@ public sealed interface RaftMessage {
      * @param commit the leader's commit index
      */
     record AppendEntries(
-            MemberId from,
-            MemberId to,
-            long term,
-            LogPosition previous,
-            List<RaftEntry> entries,
-            long commit)
+            MemberId from, MemberId to, long term, LogPosition previous, List<RaftEntry> entries, long commit)
             implements RaftMessage {
         /** Index of the last entry that the follower has when it accepts this. */
         public long lastIndex() {
@@ -54,8 +46,7 @@ public sealed interface RaftMessage {
     }
 
     /** Everything up to {@code match} is on the follower's disk and equals the leader's log. */
-    record AppendAccepted(MemberId from, MemberId to, long term, long match)
-            implements RaftMessage {}
+    record AppendAccepted(MemberId from, MemberId to, long term, long match) implements RaftMessage {}
 
     /**
      * A rejection: the follower's log lacks {@code previous}.
@@ -75,38 +66,31 @@ public sealed interface RaftMessage {
      * @param round the number of the heartbeat round, which confirms ReadIndex requests; 0 needs no
      *     response
      */
-    record Heartbeat(MemberId from, MemberId to, long term, long commit, long round)
-            implements RaftMessage {}
+    record Heartbeat(MemberId from, MemberId to, long term, long commit, long round) implements RaftMessage {}
 
-    record HeartbeatResponse(MemberId from, MemberId to, long term, long round)
-            implements RaftMessage {}
+    record HeartbeatResponse(MemberId from, MemberId to, long term, long round) implements RaftMessage {}
 
     /** Commands that a follower forwards to the leader; {@code id} identifies them in a refusal. */
     record ForwardedCommands(MemberId from, MemberId to, long term, long id, List<Bytes> commands)
             implements RaftMessage {}
 
     /** A membership change that a follower forwards to the leader. */
-    record ForwardedChange(
-            MemberId from, MemberId to, long term, long id, MembershipChange change, Bytes context)
+    record ForwardedChange(MemberId from, MemberId to, long term, long id, MembershipChange change, Bytes context)
             implements RaftMessage {}
 
     /** What was forwarded under {@code id} is in no log and never will be. */
-    record ForwardRefused(MemberId from, MemberId to, long term, long id, RaftRefusal refusal)
-            implements RaftMessage {}
+    record ForwardRefused(MemberId from, MemberId to, long term, long id, RaftRefusal refusal) implements RaftMessage {}
 
     /** A follower's request for a ReadIndex. */
-    record ReadIndexRequest(MemberId from, MemberId to, long term, long id)
-            implements RaftMessage {}
+    record ReadIndexRequest(MemberId from, MemberId to, long term, long id) implements RaftMessage {}
 
-    record ReadIndexResponse(MemberId from, MemberId to, long term, long id, long index)
-            implements RaftMessage {}
+    record ReadIndexResponse(MemberId from, MemberId to, long term, long id, long index) implements RaftMessage {}
 
     /** An order to campaign at once, for a leadership transfer (thesis 3.10). */
     record TimeoutNow(MemberId from, MemberId to, long term) implements RaftMessage {}
 
     /** An offer of a snapshot to a follower that needs entries that were truncated. */
-    record SnapshotOffer(
-            MemberId from, MemberId to, long term, long transfer, RaftSnapshotMeta metadata)
+    record SnapshotOffer(MemberId from, MemberId to, long term, long transfer, RaftSnapshotMeta metadata)
             implements RaftMessage {}
 
     /**
@@ -115,14 +99,7 @@ public sealed interface RaftMessage {
      * @param crc CRC32C of the data
      */
     record SnapshotChunk(
-            MemberId from,
-            MemberId to,
-            long term,
-            long transfer,
-            long offset,
-            Bytes data,
-            int crc,
-            boolean last)
+            MemberId from, MemberId to, long term, long transfer, long offset, Bytes data, int crc, boolean last)
             implements RaftMessage {}
 
     /**
@@ -130,8 +107,7 @@ public sealed interface RaftMessage {
      *
      * @param offset the bytes received so far, and so the next offset expected
      */
-    record SnapshotResponse(
-            MemberId from, MemberId to, long term, long transfer, Stage stage, long offset)
+    record SnapshotResponse(MemberId from, MemberId to, long term, long transfer, Stage stage, long offset)
             implements RaftMessage {
         /** What the receiver does with the snapshot. */
         public enum Stage {

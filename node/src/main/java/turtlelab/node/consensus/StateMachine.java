@@ -69,8 +69,7 @@ public interface StateMachine {
 
     /** The position of the last applied entry, and the membership as of it. */
     record AppliedState(LogPosition position, Membership membership) {
-        public static final AppliedState NOTHING =
-                new AppliedState(LogPosition.ORIGIN, Membership.EMPTY);
+        public static final AppliedState NOTHING = new AppliedState(LogPosition.ORIGIN, Membership.EMPTY);
 
         /** The index of the last applied entry. */
         public long index() {

@@ -43,10 +43,8 @@ public final class Bootstrap {
         try {
             cluster = InitialCluster.parse(flags.list().text());
         } catch (IllegalArgumentException e) {
-            return new Refused(
-                    "error setting up initial cluster: "
-                            + QuotationMarks.explain(
-                                    flags.list().text(), String.valueOf(e.getMessage())));
+            return new Refused("error setting up initial cluster: "
+                    + QuotationMarks.explain(flags.list().text(), String.valueOf(e.getMessage())));
         }
         var own = cluster.find(flags.name()).orElse(null);
         if (own == null) {
@@ -63,8 +61,7 @@ public final class Bootstrap {
     }
 
     private static String unknown(String name) {
-        return "couldn't find local name \"%s\" in the initial cluster configuration"
-                .formatted(name);
+        return "couldn't find local name \"%s\" in the initial cluster configuration".formatted(name);
     }
 
     private static Refused duplicate(InitialCluster cluster) {
@@ -79,10 +76,7 @@ public final class Bootstrap {
             var unlisted = new ArrayList<>(advertised);
             unlisted.removeAll(own.texts());
             return "--initial-advertise-peer-urls has %s but missing from --initial-cluster=%s (%s)"
-                    .formatted(
-                            String.join(",", unlisted),
-                            named(flags.name(), own.texts()),
-                            difference);
+                    .formatted(String.join(",", unlisted), named(flags.name(), own.texts()), difference);
         }
         return "--initial-cluster has %s but missing from --initial-advertise-peer-urls=%s (%s)"
                 .formatted(named(flags.name(), listed), String.join(",", advertised), difference);
@@ -95,13 +89,11 @@ public final class Bootstrap {
     private BootstrapDecision newCluster(BootstrapFlags flags, InitialCluster cluster) {
         var ids = new HashMap<String, MemberId>();
         var initialMembers = new ArrayList<Peer>();
-        cluster.members()
-                .forEach(
-                        (name, urls) -> {
-                            var id = MemberIds.forBootstrap(urls, flags.list().token());
-                            ids.put(name, id);
-                            initialMembers.add(new Peer(id, urls.texts(), false));
-                        });
+        cluster.members().forEach((name, urls) -> {
+            var id = MemberIds.forBootstrap(urls, flags.list().token());
+            ids.put(name, id);
+            initialMembers.add(new Peer(id, urls.texts(), false));
+        });
         initialMembers.sort((a, b) -> a.id().compareTo(b.id()));
         var self = ids.getOrDefault(flags.name(), MemberId.NONE);
         if (remote.fetchFirst(others(flags, cluster))
@@ -123,8 +115,7 @@ public final class Bootstrap {
           etcdctl member remove %1$s
           etcdctl member add %2$s --peer-urls=%3$s
         and start it again with --initial-cluster-state existing.\
-        """
-                .formatted(self.hex(), flags.name(), flags.advertisedPeerUrls());
+        """.formatted(self.hex(), flags.name(), flags.advertisedPeerUrls());
     }
 
     private BootstrapDecision join(BootstrapFlags flags, InitialCluster cluster) {
@@ -144,8 +135,7 @@ public final class Bootstrap {
      * that matches the list may also be stale, so this node is rejected if any member has seen it
      * run.
      */
-    private Optional<BootstrapDecision> joinViaAnyMember(
-            BootstrapFlags flags, InitialCluster cluster) {
+    private Optional<BootstrapDecision> joinViaAnyMember(BootstrapFlags flags, InitialCluster cluster) {
         var infos = remote.fetchAll(others(flags, cluster));
         for (var info : infos) {
             var check = MemberListCheck.of(info.members(), cluster, comparison);
@@ -162,9 +152,7 @@ public final class Bootstrap {
 
     private static String noResponse(List<HttpUrl> others) {
         var urls = String.join(", ", others.stream().map(HttpUrl::toString).toList());
-        return (urls.isEmpty()
-                        ? "--initial-cluster lists no other member"
-                        : "no response from " + urls)
+        return (urls.isEmpty() ? "--initial-cluster lists no other member" : "no response from " + urls)
                 + " (cannot fetch cluster info from peer urls: could not retrieve cluster"
                 + " information from the given URLs)";
     }

@@ -15,10 +15,8 @@ import turtlelab.node.base.DirectoryLock;
 /** A node's data directory. It is accessible only to its owner, and locked while open. */
 public final class DataDir implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDir.class);
-    private static final Set<PosixFilePermission> OWNER_ONLY =
-            PosixFilePermissions.fromString("rwx------");
-    private static final String NOT_FOR_ETCD =
-            """
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
+    private static final String NOT_FOR_ETCD = """
             This is the data dir of a turtled, which etcd cannot read: start turtled on it, run
             `etcdctl snapshot save FILE`, and then etcd's own `etcdctl snapshot restore FILE`.
             """;
@@ -58,11 +56,7 @@ public final class DataDir implements AutoCloseable {
         var lock = DirectoryLock.tryAcquire(member);
         if (lock.isEmpty()) {
             throw new UnusableException(
-                    "another process is using \""
-                            + path
-                            + "\" and holds the file lock \""
-                            + file
-                            + "\"");
+                    "another process is using \"" + path + "\" and holds the file lock \"" + file + "\"");
         }
 
         return new DataDir(path, lock.get());
@@ -127,8 +121,7 @@ public final class DataDir implements AutoCloseable {
      */
     private void warnOfChangedSnap() {
         var snap = member().resolve("snap");
-        if (Files.isDirectory(snap)
-                || (Files.notExists(snap) && Files.exists(member().resolve("last-segment")))) {
+        if (Files.isDirectory(snap) || (Files.notExists(snap) && Files.exists(member().resolve("last-segment")))) {
             LOG.warn(
                     "{} was {}, which has no effect: turtled keeps its data in state.mv. To purge"
                             + " or restore this member, replace all of {}",

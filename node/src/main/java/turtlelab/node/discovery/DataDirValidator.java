@@ -72,8 +72,7 @@ public final class DataDirValidator {
         var state = StateFileSummary.inspect(new DiskFolder(member), STATE_FILE);
         if (policy != Policy.FORCE_NEW_CLUSTER) {
             state.origin().ifPresent(it -> checkOwner(stateFile, it.cluster(), it.member()));
-            IdentityFile.read(walIdentity)
-                    .ifPresent(it -> checkOwner(walDir, it.cluster(), it.member()));
+            IdentityFile.read(walIdentity).ifPresent(it -> checkOwner(walDir, it.cluster(), it.member()));
         }
         checkComplete(state);
         if (!newestSegment().isEmpty()) {
@@ -86,9 +85,8 @@ public final class DataDirValidator {
     /** Records this member as the state's owner. Nothing else may use the state yet. */
     public void adopt(Storage state) {
         if (policy == Policy.FORCE_NEW_CLUSTER || state.provenance().isEmpty()) {
-            state.setProvenance(
-                    new StateFileOrigin(
-                            identity.cluster(), identity.member(), state.metadata().index()));
+            state.setProvenance(new StateFileOrigin(
+                    identity.cluster(), identity.member(), state.metadata().index()));
             state.commit(state.metadata());
             state.sync();
         }
@@ -108,32 +106,24 @@ public final class DataDirValidator {
         wal.cutSegment().ifPresent(it -> lost(walDir.resolve(it) + " is truncated"));
         if (applied.index() < wal.before()) {
             throw new DataLossException(
-                    ("%s ends at entry %d, but the write-ahead log begins after %d:"
-                                    + " one of them is lost")
+                    ("%s ends at entry %d, but the write-ahead log begins after %d:" + " one of them is lost")
                             .formatted(stateFile, applied.index(), wal.before()));
         }
         // A crash just after a snapshot was installed leaves the state ahead of the WAL.
-        boolean fromWal =
-                state.origin().filter(it -> applied.index() > it.snapshotIndex()).isPresent();
+        boolean fromWal = state.origin()
+                .filter(it -> applied.index() > it.snapshotIndex())
+                .isPresent();
         if (fromWal && (applied.index() > last.index() || applied.term() > last.term())) {
-            lost(
-                    ("the write-ahead log in %s ends at entry %d of term %d, but entry %d"
-                                    + " of term %d was applied from it: entries were lost")
-                            .formatted(
-                                    walDir,
-                                    last.index(),
-                                    last.term(),
-                                    applied.index(),
-                                    applied.term()));
+            lost(("the write-ahead log in %s ends at entry %d of term %d, but entry %d"
+                            + " of term %d was applied from it: entries were lost")
+                    .formatted(walDir, last.index(), last.term(), applied.index(), applied.term()));
         }
     }
 
     private void checkOwner(Path file, ClusterId cluster, MemberId member) {
         if (!cluster.equals(identity.cluster()) || !member.equals(identity.member())) {
-            throw new DataLossException(
-                    "%s belongs to member %s of cluster %s, but this is member %s of cluster %s"
-                            .formatted(
-                                    file, member, cluster, identity.member(), identity.cluster()));
+            throw new DataLossException("%s belongs to member %s of cluster %s, but this is member %s of cluster %s"
+                    .formatted(file, member, cluster, identity.member(), identity.cluster()));
         }
     }
 
@@ -166,10 +156,7 @@ public final class DataDirValidator {
     }
 
     private String recordedSegment() throws IOException {
-        var name =
-                Files.exists(lastSegment)
-                        ? Files.readString(lastSegment, StandardCharsets.ISO_8859_1)
-                        : "";
+        var name = Files.exists(lastSegment) ? Files.readString(lastSegment, StandardCharsets.ISO_8859_1) : "";
         return SEGMENT.matcher(name).matches() ? name : "";
     }
 
@@ -182,8 +169,7 @@ public final class DataDirValidator {
         switch (policy) {
             case STRICT -> throw new DataLossException(finding);
             case NO_FSYNC -> LOG.warn("{}; starting because of --unsafe-no-fsync", finding);
-            case FORCE_NEW_CLUSTER ->
-                    LOG.warn("{}; starting because of --force-new-cluster", finding);
+            case FORCE_NEW_CLUSTER -> LOG.warn("{}; starting because of --force-new-cluster", finding);
         }
     }
 }

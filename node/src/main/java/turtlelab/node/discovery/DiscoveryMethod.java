@@ -19,8 +19,7 @@ public sealed interface DiscoveryMethod {
     record ServiceUrl(DiscoveryUrl url) implements Dynamic {}
 
     /** Discovery through the v3 keys of a running cluster, given its client URLs and a token. */
-    record V3Keys(List<String> endpoints, String token, ClientCredentials credentials)
-            implements Dynamic {
+    record V3Keys(List<String> endpoints, String token, ClientCredentials credentials) implements Dynamic {
         public V3Keys {
             endpoints = List.copyOf(endpoints);
         }
@@ -42,8 +41,7 @@ public sealed interface DiscoveryMethod {
     }
 
     /** Joining by a strategy, which also works when the cluster is already running. */
-    record Elastic(Dynamic source, JoinRequest.Options options, JoinRequest.Limits limits)
-            implements DiscoveryMethod {}
+    record Elastic(Dynamic source, JoinRequest.Options options, JoinRequest.Limits limits) implements DiscoveryMethod {}
 
     /**
      * How long to wait for DNS to list all members.

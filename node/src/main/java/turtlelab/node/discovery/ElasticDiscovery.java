@@ -44,47 +44,40 @@ public final class ElasticDiscovery {
      *
      * @param stored the identity from an earlier start, if any
      */
-    public Result find(BootstrapFlags flags, Optional<NodeIdentity> stored)
-            throws InterruptedException {
+    public Result find(BootstrapFlags flags, Optional<NodeIdentity> stored) throws InterruptedException {
         var journal = new JoinJournal();
-        var request =
-                new JoinRequest(
-                        new JoinRequest.LocalNode(
-                                flags.name(),
-                                flags.advertisedPeerUrls().texts(),
-                                stored.isEmpty(),
-                                stored.map(identity -> identity.member().value())),
-                        method.options(),
-                        method.limits(),
-                        credentials);
+        var request = new JoinRequest(
+                new JoinRequest.LocalNode(
+                        flags.name(),
+                        flags.advertisedPeerUrls().texts(),
+                        stored.isEmpty(),
+                        stored.map(identity -> identity.member().value())),
+                method.options(),
+                method.limits(),
+                credentials);
         var result = new Joiner(source(), request, Clock.SYSTEM, journal).run();
         journal.lines().forEach(line -> LOG.info("join: {}", line));
         return switch (result) {
             case JoinResult.Bootstrap _ -> new Result.NewCluster();
             case JoinResult.Resume _ -> new Result.Start(flags);
             case JoinResult.Join(var _, var _, var cluster, var _) ->
-                    new Result.Start(
-                            new BootstrapFlags(
-                                    flags.name(),
-                                    flags.advertisedPeerUrls(),
-                                    new InitialList(cluster, flags.list().token()),
-                                    true));
-            case JoinResult.Refused(var _, var reason) ->
-                    new Result.Refused("cluster join failed: " + reason);
+                new Result.Start(new BootstrapFlags(
+                        flags.name(),
+                        flags.advertisedPeerUrls(),
+                        new InitialList(cluster, flags.list().token()),
+                        true));
+            case JoinResult.Refused(var _, var reason) -> new Result.Refused("cluster join failed: " + reason);
         };
     }
 
     private MemberSource source() {
         return switch (method.source()) {
-            case DiscoveryMethod.ServiceUrl(var url) ->
-                    MemberSources.service(new V2DiscoveryRegistry(url), url.text());
+            case DiscoveryMethod.ServiceUrl(var url) -> MemberSources.service(new V2DiscoveryRegistry(url), url.text());
             case DiscoveryMethod.V3Keys keys ->
-                    MemberSources.service(
-                            new V3DiscoveryRegistry(
-                                    keys.endpoints(), keys.token(), keys.credentials()),
-                            keys.describe());
+                MemberSources.service(
+                        new V3DiscoveryRegistry(keys.endpoints(), keys.token(), keys.credentials()), keys.describe());
             case DiscoveryMethod.DnsSrv(var query, var _) ->
-                    MemberSources.dns(NameServerOverride.dns(), query.domain(), query.suffix());
+                MemberSources.dns(NameServerOverride.dns(), query.domain(), query.suffix());
             case DiscoveryMethod.Seeds(var urls) -> MemberSources.seeds(urls);
         };
     }

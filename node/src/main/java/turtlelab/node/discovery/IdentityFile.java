@@ -37,12 +37,8 @@ final class IdentityFile {
 
     static void write(Path file, NodeIdentity identity) throws IOException {
         var temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try (var channel =
-                FileChannel.open(
-                        temporary,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
+        try (var channel = FileChannel.open(
+                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             var bytes = ByteBuffer.wrap(text(identity).getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -64,8 +60,7 @@ final class IdentityFile {
             return Optional.of(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException(
-                    "the identity file %s is damaged: %s. %s"
-                            .formatted(file, e.getMessage(), DataLossException.REPAIR),
+                    "the identity file %s is damaged: %s. %s".formatted(file, e.getMessage(), DataLossException.REPAIR),
                     e);
         }
     }

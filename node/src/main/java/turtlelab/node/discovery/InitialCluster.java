@@ -42,9 +42,7 @@ public record InitialCluster(SortedMap<String, UrlSet> members) {
     /** Whether two entries claim the same URL. */
     public boolean hasDuplicateUrl() {
         var seen = new HashSet<String>();
-        return members.values().stream()
-                .flatMap(urls -> urls.texts().stream())
-                .anyMatch(url -> !seen.add(url));
+        return members.values().stream().flatMap(urls -> urls.texts().stream()).anyMatch(url -> !seen.add(url));
     }
 
     /** In ascending order of {@code name=url}, as etcd prints it. */

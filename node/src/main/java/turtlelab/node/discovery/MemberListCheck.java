@@ -18,32 +18,26 @@ import turtlelab.node.state.MemberTable.MemberInfo;
  * @param unlisted members missing from the list
  * @param nonMembers list entries that are not members
  */
-record MemberListCheck(
-        Map<String, MemberInfo> listed, List<MemberInfo> unlisted, Map<String, UrlSet> nonMembers) {
+record MemberListCheck(Map<String, MemberInfo> listed, List<MemberInfo> unlisted, Map<String, UrlSet> nonMembers) {
 
-    static MemberListCheck of(
-            List<MemberInfo> members, InitialCluster list, UrlComparison comparison) {
-        var check =
-                new MemberListCheck(
-                        new HashMap<>(), new ArrayList<>(members), new TreeMap<>(list.members()));
+    static MemberListCheck of(List<MemberInfo> members, InitialCluster list, UrlComparison comparison) {
+        var check = new MemberListCheck(new HashMap<>(), new ArrayList<>(members), new TreeMap<>(list.members()));
         check.match(UrlSet::equals);
         check.match((a, b) -> comparison.difference(a, b).isEmpty()); // uses DNS
         return check;
     }
 
     private void match(BiPredicate<UrlSet, UrlSet> areSame) {
-        unlisted.removeIf(
-                member -> {
-                    var urls = UrlSet.of(member.peerUrls());
-                    var name =
-                            nonMembers.entrySet().stream()
-                                    .filter(entry -> areSame.test(urls, entry.getValue()))
-                                    .map(Map.Entry::getKey)
-                                    .findFirst();
-                    name.ifPresent(it -> listed.put(it, member));
-                    name.ifPresent(nonMembers::remove);
-                    return name.isPresent();
-                });
+        unlisted.removeIf(member -> {
+            var urls = UrlSet.of(member.peerUrls());
+            var name = nonMembers.entrySet().stream()
+                    .filter(entry -> areSame.test(urls, entry.getValue()))
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+            name.ifPresent(it -> listed.put(it, member));
+            name.ifPresent(nonMembers::remove);
+            return name.isPresent();
+        });
     }
 
     /** The member of this name in the list, where list and cluster agree. */
@@ -58,13 +52,12 @@ record MemberListCheck(
         }
         var lacks = unlisted.stream().map(MemberListCheck::describeMissing);
         var has = nonMembers.entrySet().stream().map(this::describeExtra);
-        return Optional.of(
-                "--initial-cluster %s (error validating peerURLs: %s)"
-                        .formatted(
-                                String.join(", and ", Stream.concat(lacks, has).toList()),
-                                unlisted.size() == nonMembers.size()
-                                        ? "no match found for existing member"
-                                        : "member count is unequal"));
+        return Optional.of("--initial-cluster %s (error validating peerURLs: %s)"
+                .formatted(
+                        String.join(", and ", Stream.concat(lacks, has).toList()),
+                        unlisted.size() == nonMembers.size()
+                                ? "no match found for existing member"
+                                : "member count is unequal"));
     }
 
     private static String describeMissing(MemberInfo member) {

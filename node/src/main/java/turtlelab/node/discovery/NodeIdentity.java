@@ -12,8 +12,7 @@ import turtlelab.node.consensus.Peer;
  * @param initialMembers the members that a new cluster's log begins with; empty on a node that
  *     joined, which replicates the log from its peers
  */
-public record NodeIdentity(
-        ClusterId cluster, MemberId member, String name, List<Peer> initialMembers) {
+public record NodeIdentity(ClusterId cluster, MemberId member, String name, List<Peer> initialMembers) {
     public NodeIdentity {
         initialMembers = List.copyOf(initialMembers);
     }

@@ -10,18 +10,17 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 /** A client that fetches cluster information from peers that may already be running. */
 public interface RemoteCluster {
     /** A client that contacts no peer. */
-    RemoteCluster NONE =
-            new RemoteCluster() {
-                @Override
-                public Optional<ClusterInfo> fetchFirst(List<HttpUrl> peers) {
-                    return Optional.empty();
-                }
+    RemoteCluster NONE = new RemoteCluster() {
+        @Override
+        public Optional<ClusterInfo> fetchFirst(List<HttpUrl> peers) {
+            return Optional.empty();
+        }
 
-                @Override
-                public List<ClusterInfo> fetchAll(List<HttpUrl> peers) {
-                    return List.of();
-                }
-            };
+        @Override
+        public List<ClusterInfo> fetchAll(List<HttpUrl> peers) {
+            return List.of();
+        }
+    };
 
     /**
      * Returns the first response, if any. A peer that accepts the connection gets about eight

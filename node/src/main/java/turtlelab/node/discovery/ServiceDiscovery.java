@@ -21,8 +21,7 @@ public final class ServiceDiscovery {
     private final String location;
     private final Path dataDir;
 
-    private ServiceDiscovery(
-            DiscoveryRegistry registry, String token, String location, Path dataDir) {
+    private ServiceDiscovery(DiscoveryRegistry registry, String token, String location, Path dataDir) {
         this.registry = registry;
         this.token = token;
         this.location = location;
@@ -46,28 +45,21 @@ public final class ServiceDiscovery {
         var client = new DiscoveryClient(registry, location, Clock.SYSTEM, Integer.MAX_VALUE);
         return switch (client.register(id.hex(), flags.list().text())) {
             case RegistrationResult.Complete(var cluster) ->
-                    new InitialMembers.Known(
-                            new BootstrapFlags(
-                                    flags.name(),
-                                    flags.advertisedPeerUrls(),
-                                    new InitialList(cluster, token),
-                                    false));
+                new InitialMembers.Known(new BootstrapFlags(
+                        flags.name(), flags.advertisedPeerUrls(), new InitialList(cluster, token), false));
             case RegistrationResult.Full(var _) -> refused("discovery: cluster is full");
-            case RegistrationResult.DuplicateId _ ->
-                    new InitialMembers.Refused(duplicateId(flags.name()));
+            case RegistrationResult.DuplicateId _ -> new InitialMembers.Refused(duplicateId(flags.name()));
             case RegistrationResult.DuplicateName _ -> new InitialMembers.Refused(duplicateName());
             case RegistrationResult.Unusable(var why) -> refused(why);
         };
     }
 
     private InitialMembers refused(String why) {
-        return new InitialMembers.Refused(
-                """
+        return new InitialMembers.Refused("""
                 failed to join discovery cluster (%s)
                 discovery token %s was used, but failed to bootstrap the cluster.
                 please generate a new discovery token and try to bootstrap again.\
-                """
-                        .formatted(why, location));
+                """.formatted(why, location));
     }
 
     private String duplicateId(String name) {
@@ -76,8 +68,7 @@ public final class ServiceDiscovery {
         But etcd could not find valid cluster configuration in the given data dir (%s).
         Please check the given data dir path if the previous bootstrap succeeded
         or use a new discovery token if the previous bootstrap failed.\
-        """
-                .formatted(name, location, dataDir);
+        """.formatted(name, location, dataDir);
     }
 
     private String duplicateName() {
@@ -85,7 +76,6 @@ public final class ServiceDiscovery {
         member with duplicated name has registered with discovery service token(%s).
         please check (cURL) the discovery token for more information.
         please do not reuse the discovery token and generate a new one to bootstrap the cluster.\
-        """
-                .formatted(location);
+        """.formatted(location);
     }
 }

@@ -39,11 +39,9 @@ public final class SrvDiscovery {
     public InitialMembers find(BootstrapFlags flags) throws InterruptedException {
         var wait = method.dnsWait();
         if (wait.expected() == 0) {
-            LOG.warn(
-                    "without --discovery-srv-expect this node uses the current SRV records; if they"
-                            + " are incomplete, it bootstraps a separate cluster");
-            return lookup().map(result -> initialMembers(result, flags))
-                    .orElseGet(this::lookupFailed);
+            LOG.warn("without --discovery-srv-expect this node uses the current SRV records; if they"
+                    + " are incomplete, it bootstraps a separate cluster");
+            return lookup().map(result -> initialMembers(result, flags)).orElseGet(this::lookupFailed);
         }
         var begin = clock.nanos();
         var lastLogged = "";
@@ -51,21 +49,15 @@ public final class SrvDiscovery {
             var found = lookup();
             var seen = found.map(it -> it.targets().size()).orElse(0);
             if (seen > wait.expected()) {
-                return refused(
-                        "DNS lists %d members but --discovery-srv-expect is %d: %s"
-                                .formatted(seen, wait.expected(), targets(found)));
+                return refused("DNS lists %d members but --discovery-srv-expect is %d: %s"
+                        .formatted(seen, wait.expected(), targets(found)));
             }
             if (seen == wait.expected() && isComplete(found)) {
                 return initialMembers(found.orElseThrow(), flags);
             }
             if (clock.since(begin).compareTo(wait.timeout()) >= 0) {
-                return refused(
-                        "DNS lists %d of %d members after %d s: %s"
-                                .formatted(
-                                        seen,
-                                        wait.expected(),
-                                        wait.timeout().toSeconds(),
-                                        targets(found)));
+                return refused("DNS lists %d of %d members after %d s: %s"
+                        .formatted(seen, wait.expected(), wait.timeout().toSeconds(), targets(found)));
             }
             lastLogged = logProgress(seen, targets(found), lastLogged);
             clock.pause(POLL_INTERVAL);
@@ -75,11 +67,7 @@ public final class SrvDiscovery {
     private String logProgress(int seen, String targets, String lastLogged) {
         if (!targets.equals(lastLogged)) {
             var expected = method.dnsWait().expected();
-            LOG.info(
-                    "DNS lists {} of {} members, waiting for the rest: {}",
-                    seen,
-                    expected,
-                    targets);
+            LOG.info("DNS lists {} of {} members, waiting for the rest: {}", seen, expected, targets);
         }
         return targets;
     }
@@ -89,10 +77,7 @@ public final class SrvDiscovery {
     }
 
     private static String targets(Optional<Result> found) {
-        return found.map(
-                        it ->
-                                String.join(", ", it.targets())
-                                        + (it.problems().isEmpty() ? "" : " " + it.problems()))
+        return found.map(it -> String.join(", ", it.targets()) + (it.problems().isEmpty() ? "" : " " + it.problems()))
                 .orElse("nothing");
     }
 
@@ -114,18 +99,15 @@ public final class SrvDiscovery {
     private InitialMembers initialMembers(Result result, BootstrapFlags flags) {
         var list = result.initialCluster();
         if (result.entries().stream().noneMatch(it -> it.startsWith(flags.name() + "="))) {
-            return refused(
-                    "cannot find local etcd member \"%s\" in SRV records%n%s"
-                            .formatted(
-                                    flags.name(), SrvCluster.comparison(method.query(), result)));
+            return refused("cannot find local etcd member \"%s\" in SRV records%n%s"
+                    .formatted(flags.name(), SrvCluster.comparison(method.query(), result)));
         }
         LOG.info("initial members from DNS: {}", list);
-        return new InitialMembers.Known(
-                new BootstrapFlags(
-                        flags.name(),
-                        flags.advertisedPeerUrls(),
-                        new InitialList(list, flags.list().token()),
-                        flags.existing()));
+        return new InitialMembers.Known(new BootstrapFlags(
+                flags.name(),
+                flags.advertisedPeerUrls(),
+                new InitialList(list, flags.list().token()),
+                flags.existing()));
     }
 
     private static InitialMembers refused(String why) {

@@ -41,8 +41,6 @@ public final class UrlComparison {
     }
 
     private static String quoted(UrlSet urls) {
-        return urls.texts().stream()
-                .map(url -> "\"" + url + "\"")
-                .collect(Collectors.joining(" ", "[", "]"));
+        return urls.texts().stream().map(url -> "\"" + url + "\"").collect(Collectors.joining(" ", "[", "]"));
     }
 }

@@ -41,72 +41,59 @@ final class ClusterCalls {
         var table = members.list();
         var self = table.find(guard.replica().self());
         if (self.isEmpty() || self.get().learner()) {
-            return RpcResult.failed(
-                    self.isEmpty() ? EtcdError.NO_LEADER : EtcdError.LEARNER_CANNOT);
+            return RpcResult.failed(self.isEmpty() ? EtcdError.NO_LEADER : EtcdError.LEARNER_CANNOT);
         }
-        return RpcResult.ok(
-                MemberListResponse.newBuilder()
-                        .setHeader(headers.withoutRevision())
-                        .addAllMembers(ResponseMapper.members(table.list()))
-                        .build());
+        return RpcResult.ok(MemberListResponse.newBuilder()
+                .setHeader(headers.withoutRevision())
+                .addAllMembers(ResponseMapper.members(table.list()))
+                .build());
     }
 
     CompletableFuture<RpcResult<MemberAddResponse>> add(MemberAddRequest request) {
         return reply(
                 members.add(request.getPeerURLsList(), request.getIsLearner()),
-                changed ->
-                        MemberAddResponse.newBuilder()
-                                .setHeader(headers.withoutRevision())
-                                .setMember(ResponseMapper.member(changed.member()))
-                                .addAllMembers(ResponseMapper.members(changed.members().list()))
-                                .build());
+                changed -> MemberAddResponse.newBuilder()
+                        .setHeader(headers.withoutRevision())
+                        .setMember(ResponseMapper.member(changed.member()))
+                        .addAllMembers(ResponseMapper.members(changed.members().list()))
+                        .build());
     }
 
     CompletableFuture<RpcResult<MemberRemoveResponse>> remove(MemberRemoveRequest request) {
         return reply(
                 members.remove(new MemberId(request.getID())),
-                changed ->
-                        MemberRemoveResponse.newBuilder()
-                                .setHeader(headers.withoutRevision())
-                                .addAllMembers(ResponseMapper.members(changed.members().list()))
-                                .build());
+                changed -> MemberRemoveResponse.newBuilder()
+                        .setHeader(headers.withoutRevision())
+                        .addAllMembers(ResponseMapper.members(changed.members().list()))
+                        .build());
     }
 
     CompletableFuture<RpcResult<MemberUpdateResponse>> update(MemberUpdateRequest request) {
         return reply(
                 members.update(new MemberId(request.getID()), request.getPeerURLsList()),
-                changed ->
-                        MemberUpdateResponse.newBuilder()
-                                .setHeader(headers.withoutRevision())
-                                .addAllMembers(ResponseMapper.members(changed.members().list()))
-                                .build());
+                changed -> MemberUpdateResponse.newBuilder()
+                        .setHeader(headers.withoutRevision())
+                        .addAllMembers(ResponseMapper.members(changed.members().list()))
+                        .build());
     }
 
     CompletableFuture<RpcResult<MemberPromoteResponse>> promote(MemberPromoteRequest request) {
         return reply(
                 members.promote(new MemberId(request.getID())),
-                changed ->
-                        MemberPromoteResponse.newBuilder()
-                                .setHeader(headers.withoutRevision())
-                                .addAllMembers(ResponseMapper.members(changed.members().list()))
-                                .build());
+                changed -> MemberPromoteResponse.newBuilder()
+                        .setHeader(headers.withoutRevision())
+                        .addAllMembers(ResponseMapper.members(changed.members().list()))
+                        .build());
     }
 
     private static <A> CompletableFuture<RpcResult<A>> reply(
-            CompletableFuture<MemberService.Response> pending,
-            Function<MemberService.Response.Changed, A> message) {
-        return pending.thenApply(
-                result ->
-                        switch (result) {
-                            case MemberService.Response.Changed changed ->
-                                    RpcResult.ok(message.apply(changed));
-                            case MemberService.Response.Refused(var rejection, _) ->
-                                    RpcResult.refused(rejection);
-                            case MemberService.Response.AlreadyRemoved _ ->
-                                    RpcResult.failed(EtcdError.MEMBER_NOT_FOUND);
-                            case MemberService.Response.Failed(var outcome) ->
-                                    RpcResult.failed(error(outcome));
-                        });
+            CompletableFuture<MemberService.Response> pending, Function<MemberService.Response.Changed, A> message) {
+        return pending.thenApply(result -> switch (result) {
+            case MemberService.Response.Changed changed -> RpcResult.ok(message.apply(changed));
+            case MemberService.Response.Refused(var rejection, var _) -> RpcResult.refused(rejection);
+            case MemberService.Response.AlreadyRemoved _ -> RpcResult.failed(EtcdError.MEMBER_NOT_FOUND);
+            case MemberService.Response.Failed(var outcome) -> RpcResult.failed(error(outcome));
+        });
     }
 
     private static EtcdError error(Outcome.Change outcome) {
@@ -115,7 +102,7 @@ final class ClusterCalls {
             case Outcome.Change.NotApplied(var reason) -> EtcdError.of(reason);
             case Outcome.Change.Unknown(var reason) -> EtcdError.of(reason);
             case Outcome.Change.Changed _ ->
-                    throw new IllegalStateException("a change that was made cannot have failed");
+                throw new IllegalStateException("a change that was made cannot have failed");
         };
     }
 }

@@ -41,29 +41,20 @@ public enum EtcdError {
     NO_SPACE(RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
     TOO_MANY_REQUESTS(RESOURCE_EXHAUSTED, "too many requests"),
     ANSWER_TOO_LARGE(
-            RESOURCE_EXHAUSTED,
-            "response too large; request less, or raise the heap (any writes were applied)"),
-    ANSWERS_CROWDED(
-            RESOURCE_EXHAUSTED,
-            "too many large responses in flight; retry later (writes were applied)"),
+            RESOURCE_EXHAUSTED, "response too large; request less, or raise the heap (any writes were applied)"),
+    ANSWERS_CROWDED(RESOURCE_EXHAUSTED, "too many large responses in flight; retry later (writes were applied)"),
     READS_CROWDED(RESOURCE_EXHAUSTED, "too many large responses in flight; retry later"),
-    TOO_MANY_ELEMENTS(
-            RESOURCE_EXHAUSTED,
-            "request has too many elements; split it, or raise the heap (TURTLED_HEAP)"),
-    V2_FULL(
-            RESOURCE_EXHAUSTED,
-            "no memory for more v2 keys; delete some, or raise the heap (TURTLED_HEAP)"),
+    TOO_MANY_ELEMENTS(RESOURCE_EXHAUSTED, "request has too many elements; split it, or raise the heap (TURTLED_HEAP)"),
+    V2_FULL(RESOURCE_EXHAUSTED, "no memory for more v2 keys; delete some, or raise the heap (TURTLED_HEAP)"),
     ACCOUNTS_FULL(
             RESOURCE_EXHAUSTED,
-            "no memory for more users, roles or permissions; delete some, or raise the heap"
-                    + " (TURTLED_HEAP)"),
+            "no memory for more users, roles or permissions; delete some, or raise the heap" + " (TURTLED_HEAP)"),
     TOO_MANY_ALARMS(RESOURCE_EXHAUSTED, "too many alarms; disarm some"),
 
     MEMBER_EXISTS(FAILED_PRECONDITION, "member ID already exist"),
     PEER_URL_EXISTS(FAILED_PRECONDITION, "Peer URLs already exists"),
     NOT_A_LEARNER(FAILED_PRECONDITION, "can only promote a learner member"),
-    LEARNER_NOT_READY(
-            FAILED_PRECONDITION, "can only promote a learner member which is in sync with leader"),
+    LEARNER_NOT_READY(FAILED_PRECONDITION, "can only promote a learner member which is in sync with leader"),
     TOO_MANY_LEARNERS(FAILED_PRECONDITION, "too many learner members in cluster"),
     NOT_LEADER(FAILED_PRECONDITION, "not leader"),
     BAD_TRANSFEREE(FAILED_PRECONDITION, "bad leader transferee"),
@@ -93,18 +84,12 @@ public enum EtcdError {
     AUTH_OFF(FAILED_PRECONDITION, "authentication is not enabled"),
     AUTH_FAILED(INVALID_ARGUMENT, "authentication failed, invalid user ID or password"),
     NO_PERMISSION_GIVEN(INVALID_ARGUMENT, "permission not given"),
-    HAS_NO_PASSWORD(
-            UNKNOWN.toStatus()
-                    .withDescription(
-                            "auth: authentication failed, password was given for no password"
-                                    + " user")),
-    CANNOT_SIGN(
-            UNKNOWN.toStatus()
-                    .withDescription("auth: token signing attempted with verify-only key")),
+    HAS_NO_PASSWORD(UNKNOWN.toStatus()
+            .withDescription("auth: authentication failed, password was given for no password" + " user")),
+    CANNOT_SIGN(UNKNOWN.toStatus().withDescription("auth: token signing attempted with verify-only key")),
 
     /** etcd hands the client's error object back, which gRPC turns into Unknown (B.6). */
-    NOT_ENOUGH_STARTED_MEMBERS(
-            UNKNOWN, "re-configuration failed due to not enough started members"),
+    NOT_ENOUGH_STARTED_MEMBERS(UNKNOWN, "re-configuration failed due to not enough started members"),
 
     /** The error for a lost lease from etcd's embedded client, which serves locks and elections. */
     SESSION_EXPIRED(UNKNOWN.toStatus().withDescription("mutex: session is expired")),

@@ -38,8 +38,7 @@ import turtlelab.node.state.mvcc.RangeScan;
  * threads.
  */
 final class KvCalls {
-    private static final Outcome.ReadIndex LOCAL_READ =
-            new Outcome.ReadIndex(Optional.empty(), false);
+    private static final Outcome.ReadIndex LOCAL_READ = new Outcome.ReadIndex(Optional.empty(), false);
 
     private final AuthGuard guard;
     private final Replica replica;
@@ -65,8 +64,7 @@ final class KvCalls {
                 (at, result) -> ResponseMapper.put(at, (KvResult.Put) result));
     }
 
-    CompletableFuture<RpcResult<DeleteRangeResponse>> deleteRange(
-            DeleteRangeRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<DeleteRangeResponse>> deleteRange(DeleteRangeRequest request, AuthInfo auth) {
         return write(
                 request,
                 auth,
@@ -84,14 +82,10 @@ final class KvCalls {
     }
 
     /** Reads a range whole, or opens it for sending in parts once it turns out to be large. */
-    private RpcResult<RangeResponse> readRange(
-            Operation.Range range, ResponseMemoryPool.Share share) {
+    private RpcResult<RangeResponse> readRange(Operation.Range range, ResponseMemoryPool.Share share) {
         var kv = replica.state().kv();
-        var left =
-                new AtomicLong(
-                        range.range().isSingle() ? Long.MAX_VALUE : RangeParts.MAX_WHOLE_BYTES);
-        var whole =
-                kv.range(range, bytes -> share.tryReserve(bytes) && left.addAndGet(-bytes) >= 0);
+        var left = new AtomicLong(range.range().isSingle() ? Long.MAX_VALUE : RangeParts.MAX_WHOLE_BYTES);
+        var whole = kv.range(range, bytes -> share.tryReserve(bytes) && left.addAndGet(-bytes) >= 0);
         if (left.get() >= 0) {
             return reply(whole, result -> ranged((KvResult.Ranged) result));
         }
@@ -110,11 +104,7 @@ final class KvCalls {
         }
         var txn = RequestMapper.txn(request, replica.state().kv().compactedRevision());
         if (!OperationCost.isReadOnly(txn)) {
-            return write(
-                    request,
-                    auth,
-                    txn,
-                    (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
+            return write(request, auth, txn, (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
         }
         var refusal = refusal(txn);
         if (refusal.isPresent()) {
@@ -124,25 +114,20 @@ final class KvCalls {
                 TxnRequestChecks.isSerializable(request),
                 auth,
                 txn,
-                budget ->
-                        reply(
-                                replica.state().kv().readOnlyTxn(txn, budget),
-                                result -> done((KvResult.TxnDone) result)));
+                budget -> reply(
+                        replica.state().kv().readOnlyTxn(txn, budget), result -> done((KvResult.TxnDone) result)));
     }
 
-    CompletableFuture<RpcResult<CompactionResponse>> compact(
-            CompactionRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<CompactionResponse>> compact(CompactionRequest request, AuthInfo auth) {
         return replica.execute(Command.sentBy(auth, new Command.Compact(request.getRevision())))
-                .thenCompose(
-                        outcome ->
-                                request.getPhysical() && isDone(outcome)
-                                        ? replica.maintenance().compacted().thenApply(_ -> outcome)
-                                        : CompletableFuture.completedFuture(outcome))
+                .thenCompose(outcome -> request.getPhysical() && isDone(outcome)
+                        ? replica.maintenance().compacted().thenApply(_ -> outcome)
+                        : CompletableFuture.completedFuture(outcome))
                 .thenApply(outcome -> RpcResult.of(outcome, _ -> compacted()));
     }
 
     private static boolean isDone(Outcome outcome) {
-        return outcome instanceof Outcome.Applied(ApplyResult.Done _, _, _);
+        return outcome instanceof Outcome.Applied(ApplyResult.Done _, var _, var _);
     }
 
     private CompactionResponse compacted() {
@@ -158,27 +143,18 @@ final class KvCalls {
     }
 
     private <A> CompletableFuture<RpcResult<A>> write(
-            MessageLite request,
-            AuthInfo auth,
-            Operation operation,
-            BiFunction<ResponseHeader, KvResult, A> message) {
+            MessageLite request, AuthInfo auth, Operation operation, BiFunction<ResponseHeader, KvResult, A> message) {
         var refusal = refusal(operation).or(() -> tooLarge(request));
         if (refusal.isPresent()) {
             return completed(RpcResult.failed(refusal.get()));
         }
-        return withBudget(
-                share ->
-                        on(
-                                OperationCost.isLight(operation),
-                                replica.execute(
-                                        Command.sentBy(auth, new Command.Write(operation)), share),
-                                outcome ->
-                                        RpcResult.of(
-                                                outcome, applied -> written(applied, message))));
+        return withBudget(share -> on(
+                OperationCost.isLight(operation),
+                replica.execute(Command.sentBy(auth, new Command.Write(operation)), share),
+                outcome -> RpcResult.of(outcome, applied -> written(applied, message))));
     }
 
-    private <A> A written(
-            Outcome.Applied applied, BiFunction<ResponseHeader, KvResult, A> message) {
+    private <A> A written(Outcome.Applied applied, BiFunction<ResponseHeader, KvResult, A> message) {
         if (applied.result() instanceof ApplyResult.Kv(var result, var revision)) {
             return message.apply(headers.at(revision, applied.term()), result);
         }
@@ -193,18 +169,12 @@ final class KvCalls {
         var required = new RequiredPermission.Keys(operation);
         Function<ResponseMemoryPool.Share, RpcResult<A>> read =
                 budget -> guard.authorizedRead(auth, required, () -> unguarded.apply(budget));
-        var readIndex =
-                serializable ? CompletableFuture.completedFuture(LOCAL_READ) : replica.readIndex();
-        return withBudget(
-                share ->
-                        on(
-                                        OperationCost.isLight(operation),
-                                        readIndex,
-                                        at ->
-                                                at.confirmed()
-                                                        ? read.apply(share)
-                                                        : RpcResult.<A>failed(EtcdError.of(at)))
-                                .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read)));
+        var readIndex = serializable ? CompletableFuture.completedFuture(LOCAL_READ) : replica.readIndex();
+        return withBudget(share -> on(
+                        OperationCost.isLight(operation),
+                        readIndex,
+                        at -> at.confirmed() ? read.apply(share) : RpcResult.<A>failed(EtcdError.of(at)))
+                .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read)));
     }
 
     /** Retries a read each time more response memory is granted. */
@@ -212,16 +182,14 @@ final class KvCalls {
             ResponseMemoryPool.Share share,
             RpcResult<A> rpcResult,
             Function<ResponseMemoryPool.Share, RpcResult<A>> read) {
-        if (!(rpcResult instanceof RpcResult.Failed<A>(var error))
-                || error != EtcdError.ANSWERS_CROWDED) {
+        if (!(rpcResult instanceof RpcResult.Failed<A>(var error)) || error != EtcdError.ANSWERS_CROWDED) {
             return completed(rpcResult);
         }
         return share.awaitMore()
                 .thenComposeAsync(
-                        granted ->
-                                granted
-                                        ? retryWithBudget(share, read.apply(share), read)
-                                        : completed(RpcResult.<A>failed(EtcdError.READS_CROWDED)),
+                        granted -> granted
+                                ? retryWithBudget(share, read.apply(share), read)
+                                : completed(RpcResult.<A>failed(EtcdError.READS_CROWDED)),
                         readers);
     }
 
@@ -230,17 +198,14 @@ final class KvCalls {
             Function<ResponseMemoryPool.Share, CompletableFuture<RpcResult<A>>> call) {
         var share = responseBudget.share();
         return call.apply(share)
-                .whenComplete(
-                        (rpcResult, _) -> {
-                            if (!(rpcResult instanceof RpcResult.Ok<A>)) {
-                                share.close();
-                            }
-                        })
-                .thenApply(
-                        rpcResult ->
-                                rpcResult instanceof RpcResult.Ok<A>(var message, _)
-                                        ? new RpcResult.Ok<>(message, share)
-                                        : rpcResult);
+                .whenComplete((rpcResult, _) -> {
+                    if (!(rpcResult instanceof RpcResult.Ok<A>)) {
+                        share.close();
+                    }
+                })
+                .thenApply(rpcResult -> rpcResult instanceof RpcResult.Ok<A>(var message, var _)
+                        ? new RpcResult.Ok<>(message, share)
+                        : rpcResult);
     }
 
     private <T, A> CompletableFuture<RpcResult<A>> on(

@@ -9,16 +9,15 @@ import turtlelab.node.state.ResponseBudget;
  */
 public interface MemoryReservation extends ResponseBudget, AutoCloseable {
     /** No reservation, for responses that are always small. */
-    MemoryReservation NONE =
-            new MemoryReservation() {
-                @Override
-                public boolean tryReserve(long bytes) {
-                    return true;
-                }
+    MemoryReservation NONE = new MemoryReservation() {
+        @Override
+        public boolean tryReserve(long bytes) {
+            return true;
+        }
 
-                @Override
-                public void close() {}
-            };
+        @Override
+        public void close() {}
+    };
 
     /** The keys that the response message omits for their size; readable until this is closed. */
     default Optional<RangeParts> parts() {

@@ -12,11 +12,11 @@ final class OperationCost {
         return switch (operation) {
             case Operation.Put _ -> true;
             case Operation.Delete(var range, var prevKv) -> !prevKv || range.isSingle();
-            case Operation.Range(var range, _) -> range.isSingle();
+            case Operation.Range(var range, var _) -> range.isSingle();
             case Operation.Txn txn ->
-                    txn.compares().stream().allMatch(compare -> compare.range().isSingle())
-                            && allLight(txn.success())
-                            && allLight(txn.failure());
+                txn.compares().stream().allMatch(compare -> compare.range().isSingle())
+                        && allLight(txn.success())
+                        && allLight(txn.failure());
         };
     }
 

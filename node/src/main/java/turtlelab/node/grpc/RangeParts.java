@@ -43,12 +43,8 @@ public record RangeParts(RangeScan.Open scan) implements Iterable<RangeResponse>
     /** The encoded size of all parts; reads them once. */
     public long serializedSize() {
         var size = new LongAdder();
-        scan.forEachUnordered(
-                it ->
-                        size.add(
-                                CodedOutputStream.computeMessageSize(
-                                        RangeResponse.KVS_FIELD_NUMBER,
-                                        ResponseMapper.keyValue(it))));
+        scan.forEachUnordered(it -> size.add(
+                CodedOutputStream.computeMessageSize(RangeResponse.KVS_FIELD_NUMBER, ResponseMapper.keyValue(it))));
         return size.sum();
     }
 }

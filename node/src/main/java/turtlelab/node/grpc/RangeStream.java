@@ -23,9 +23,7 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
     private final Metadata headers;
 
     private RangeStream(
-            Rpc<RangeRequest, RangeResponse> range,
-            ResponseSink<RangeStreamResponse> sink,
-            Metadata headers) {
+            Rpc<RangeRequest, RangeResponse> range, ResponseSink<RangeStreamResponse> sink, Metadata headers) {
         super(sink, "range-stream", RangeRequest.getDefaultInstance());
         this.range = range;
         this.headers = headers;
@@ -34,12 +32,10 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
     /** Serves through the Range among these calls, and so has the same checks. */
     @SuppressWarnings("unchecked") // The method determines the types.
     static StreamServer<RangeRequest, RangeStreamResponse> server(List<Rpc<?, ?>> calls) {
-        var range =
-                (Rpc<RangeRequest, RangeResponse>)
-                        calls.stream()
-                                .filter(it -> it.method().equals(KVGrpc.getRangeMethod()))
-                                .findFirst()
-                                .orElseThrow();
+        var range = (Rpc<RangeRequest, RangeResponse>) calls.stream()
+                .filter(it -> it.method().equals(KVGrpc.getRangeMethod()))
+                .findFirst()
+                .orElseThrow();
         return (sink, headers) -> new RangeStream(range, sink, headers);
     }
 
@@ -52,9 +48,8 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
         try {
             switch (range.call().apply(request, headers).join()) {
                 case RpcResult.Failed<RangeResponse>(var error) ->
-                        sink.fail(ResponseLimitLog.note("RangeStream", error));
-                case RpcResult.Ok<RangeResponse>(var last, var reservation) ->
-                        sendAll(last, reservation);
+                    sink.fail(ResponseLimitLog.note("RangeStream", error));
+                case RpcResult.Ok<RangeResponse>(var last, var reservation) -> sendAll(last, reservation);
             }
         } catch (ClosedChannelException _) {
             LOG.debug("a range stream was closed before it was complete");
@@ -63,8 +58,7 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
         }
     }
 
-    private void sendAll(RangeResponse last, MemoryReservation reservation)
-            throws ClosedChannelException {
+    private void sendAll(RangeResponse last, MemoryReservation reservation) throws ClosedChannelException {
         try (reservation) {
             var parts = reservation.parts();
             if (parts.isPresent()) {

@@ -36,17 +36,12 @@ public record RequestLimits(
 
     /** Sets no limit on concurrent streams. */
     public RequestLimits(
-            int maxTxnOps,
-            int maxRequestBytes,
-            long responseBytes,
-            long requestBytes,
-            Duration waitTimeout) {
+            int maxTxnOps, int maxRequestBytes, long responseBytes, long requestBytes, Duration waitTimeout) {
         this(maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, 0);
     }
 
     public RequestLimits withMaxStreams(int max) {
-        return new RequestLimits(
-                maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, max);
+        return new RequestLimits(maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, max);
     }
 
     /** The largest message that is read from a connection at all. */

@@ -37,8 +37,7 @@ final class RequestMapper {
     }
 
     static Operation.Delete delete(DeleteRangeRequest delete) {
-        return new Operation.Delete(
-                range(delete.getKey(), delete.getRangeEnd()), delete.getPrevKv());
+        return new Operation.Delete(range(delete.getKey(), delete.getRangeEnd()), delete.getPrevKv());
     }
 
     static Operation.Range range(RangeRequest range) {
@@ -54,8 +53,12 @@ final class RequestMapper {
     static Operation.Txn txn(TxnRequest txn, long compacted) {
         return new Operation.Txn(
                 txn.getCompareList().stream().map(RequestMapper::compare).toList(),
-                txn.getSuccessList().stream().map(op -> operation(op, compacted)).toList(),
-                txn.getFailureList().stream().map(op -> operation(op, compacted)).toList());
+                txn.getSuccessList().stream()
+                        .map(op -> operation(op, compacted))
+                        .toList(),
+                txn.getFailureList().stream()
+                        .map(op -> operation(op, compacted))
+                        .toList());
     }
 
     /** The bytes without a copy where the message holds them in an array of their own. */
@@ -87,9 +90,7 @@ final class RequestMapper {
     }
 
     private static Operation.Range nested(RangeRequest range, long compacted) {
-        return range.getRevision() < Math.min(0, compacted)
-                ? range(range, RangeOptions.BEFORE_HISTORY)
-                : range(range);
+        return range.getRevision() < Math.min(0, compacted) ? range(range, RangeOptions.BEFORE_HISTORY) : range(range);
     }
 
     private static Operation.Range range(RangeRequest range, long revision) {
@@ -131,9 +132,7 @@ final class RequestMapper {
 
     private static Compare compare(turtlelab.api.Compare compare) {
         return new Compare(
-                range(compare.getKey(), compare.getRangeEnd()),
-                relation(compare.getResult()),
-                operand(compare));
+                range(compare.getKey(), compare.getRangeEnd()), relation(compare.getResult()), operand(compare));
     }
 
     private static Compare.Relation relation(turtlelab.api.Compare.CompareResult result) {

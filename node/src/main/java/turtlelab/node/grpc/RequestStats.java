@@ -97,10 +97,8 @@ public final class RequestStats {
                 message.getAllFields().forEach((field, it) -> append(text, field.getName(), it));
                 text.append("> ");
             }
-            case ByteString bytes when name.equals("value") ->
-                    text.append("value_size:" + bytes.size() + " ");
-            case ByteString bytes ->
-                    text.append(name + ":\"" + TextFormat.escapeBytes(bytes) + "\" ");
+            case ByteString bytes when name.equals("value") -> text.append("value_size:" + bytes.size() + " ");
+            case ByteString bytes -> text.append(name + ":\"" + TextFormat.escapeBytes(bytes) + "\" ");
             default -> text.append(name + ":" + value + " ");
         }
     }

@@ -28,9 +28,7 @@ public final class ResponseHeaders {
 
     /** The header of a write, with the revision it created regardless of later writes. */
     public ResponseHeader of(Outcome.Applied done) {
-        return done.result() instanceof ApplyResult.Kv(var _, var revision)
-                ? at(revision, done.term())
-                : now();
+        return done.result() instanceof ApplyResult.Kv(var _, var revision) ? at(revision, done.term()) : now();
     }
 
     /** The present revision of the v3 key space. */

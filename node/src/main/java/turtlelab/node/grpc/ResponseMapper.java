@@ -70,13 +70,15 @@ public final class ResponseMapper {
     private static ResponseOp nested(KvResult result) {
         var op = ResponseOp.newBuilder();
         return switch (result) {
-            case KvResult.Put put -> op.setResponsePut(put(at(put.revision()), put)).build();
+            case KvResult.Put put ->
+                op.setResponsePut(put(at(put.revision()), put)).build();
             case KvResult.Deleted deleted ->
-                    op.setResponseDeleteRange(deleted(at(deleted.revision()), deleted)).build();
+                op.setResponseDeleteRange(deleted(at(deleted.revision()), deleted))
+                        .build();
             case KvResult.Ranged ranged ->
-                    op.setResponseRange(ranged(at(ranged.revision()), ranged)).build();
+                op.setResponseRange(ranged(at(ranged.revision()), ranged)).build();
             case KvResult.TxnDone txn ->
-                    op.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn)).build();
+                op.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn)).build();
         };
     }
 

@@ -95,9 +95,8 @@ public final class ResponseMemoryPool {
             synchronized (this) {
                 need = counted + STEP_BYTES;
                 if (timeout == null) {
-                    timeout =
-                            new CompletableFuture<Boolean>()
-                                    .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
+                    timeout = new CompletableFuture<Boolean>()
+                            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
                 }
                 end = timeout;
             }

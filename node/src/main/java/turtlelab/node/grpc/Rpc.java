@@ -43,12 +43,10 @@ public record Rpc<Q extends Message, A extends Message>(
         counter.start();
         counter.receive();
         var timer = counter.startTimer();
-        return begin(request, headers)
-                .handle(
-                        (result, failure) -> {
-                            timer.run();
-                            return end(result, failure);
-                        });
+        return begin(request, headers).handle((result, failure) -> {
+            timer.run();
+            return end(result, failure);
+        });
     }
 
     private CompletableFuture<RpcResult<A>> begin(Q request, Metadata headers) {
@@ -68,7 +66,7 @@ public record Rpc<Q extends Message, A extends Message>(
                 switch (rpcResult) {
                     case RpcResult.Ok<A> _ -> Status.Code.OK;
                     case RpcResult.Failed<A>(var error) ->
-                            ResponseLimitLog.note(name(), error).code();
+                        ResponseLimitLog.note(name(), error).code();
                 });
         return rpcResult;
     }

@@ -20,7 +20,7 @@ public sealed interface RpcResult<A> {
     /** Converts a command's outcome to a response or an error. */
     static <A> RpcResult<A> of(Outcome outcome, Function<Outcome.Applied, A> message) {
         return switch (outcome) {
-            case Outcome.Applied(ApplyResult.Refused(var rejection), _, _) -> refused(rejection);
+            case Outcome.Applied(ApplyResult.Refused(var rejection), var _, var _) -> refused(rejection);
             case Outcome.Applied applied -> ok(message.apply(applied));
             case Outcome.NotApplied(var reason) -> failed(EtcdError.of(reason));
             case Outcome.Unknown(var reason) -> failed(EtcdError.of(reason));

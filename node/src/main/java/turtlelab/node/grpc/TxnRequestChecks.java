@@ -27,16 +27,13 @@ final class TxnRequestChecks {
     }
 
     private static boolean isKnown(Compare compare) {
-        return compare.getResult() != CompareResult.UNRECOGNIZED
-                && compare.getTarget() != CompareTarget.UNRECOGNIZED;
+        return compare.getResult() != CompareResult.UNRECOGNIZED && compare.getTarget() != CompareTarget.UNRECOGNIZED;
     }
 
     private static boolean isSerializable(List<RequestOp> ops) {
         return ops.stream()
-                .allMatch(
-                        op ->
-                                op.hasRequestTxn()
-                                        ? isSerializable(op.getRequestTxn())
-                                        : op.getRequestRange().getSerializable());
+                .allMatch(op -> op.hasRequestTxn()
+                        ? isSerializable(op.getRequestTxn())
+                        : op.getRequestRange().getSerializable());
     }
 }

@@ -80,7 +80,8 @@ public final class V3Calls {
     public static List<Rpc<?, ?>> ofAccounts(AuthGuard guard, AccountCalls calls) {
         var table = new V3Calls(guard);
         var reads = new AccountReads(guard);
-        return Stream.concat(table.users(calls, reads), table.roles(calls, reads)).toList();
+        return Stream.concat(table.users(calls, reads), table.roles(calls, reads))
+                .toList();
     }
 
     private Stream<Rpc<?, ?>> users(AccountCalls calls, AccountReads reads) {
@@ -93,10 +94,7 @@ public final class V3Calls {
                 rpc(AuthGrpc.getUserGetMethod(), "/auth/user/get", reads::user),
                 rpc(AuthGrpc.getUserListMethod(), "/auth/user/list", reads::users),
                 rpc(AuthGrpc.getUserDeleteMethod(), "/auth/user/delete", calls::deleteUser),
-                rpc(
-                        AuthGrpc.getUserChangePasswordMethod(),
-                        "/auth/user/changepw",
-                        calls::setPassword),
+                rpc(AuthGrpc.getUserChangePasswordMethod(), "/auth/user/changepw", calls::setPassword),
                 rpc(AuthGrpc.getUserGrantRoleMethod(), "/auth/user/grant", calls::grantRole),
                 rpc(AuthGrpc.getUserRevokeRoleMethod(), "/auth/user/revoke", calls::revokeRole));
     }
@@ -107,14 +105,8 @@ public final class V3Calls {
                 rpc(AuthGrpc.getRoleGetMethod(), "/auth/role/get", reads::role),
                 rpc(AuthGrpc.getRoleListMethod(), "/auth/role/list", reads::roles),
                 rpc(AuthGrpc.getRoleDeleteMethod(), "/auth/role/delete", calls::deleteRole),
-                rpc(
-                        AuthGrpc.getRoleGrantPermissionMethod(),
-                        "/auth/role/grant",
-                        calls::grantPermission),
-                rpc(
-                        AuthGrpc.getRoleRevokePermissionMethod(),
-                        "/auth/role/revoke",
-                        calls::revokePermission));
+                rpc(AuthGrpc.getRoleGrantPermissionMethod(), "/auth/role/grant", calls::grantPermission),
+                rpc(AuthGrpc.getRoleRevokePermissionMethod(), "/auth/role/revoke", calls::revokePermission));
     }
 
     private Stream<Rpc<?, ?>> kv(KvCalls kv) {
@@ -128,22 +120,10 @@ public final class V3Calls {
 
     private Stream<Rpc<?, ?>> cluster(ClusterCalls cluster, RequiredPermission toList) {
         return Stream.of(
-                rpc(
-                        ClusterGrpc.getMemberListMethod(),
-                        "/cluster/member/list",
-                        require(toList, cluster::list)),
-                rpc(
-                        ClusterGrpc.getMemberAddMethod(),
-                        "/cluster/member/add",
-                        guard.requireRoot(cluster::add)),
-                rpc(
-                        ClusterGrpc.getMemberRemoveMethod(),
-                        "/cluster/member/remove",
-                        guard.requireRoot(cluster::remove)),
-                rpc(
-                        ClusterGrpc.getMemberUpdateMethod(),
-                        "/cluster/member/update",
-                        guard.requireRoot(cluster::update)),
+                rpc(ClusterGrpc.getMemberListMethod(), "/cluster/member/list", require(toList, cluster::list)),
+                rpc(ClusterGrpc.getMemberAddMethod(), "/cluster/member/add", guard.requireRoot(cluster::add)),
+                rpc(ClusterGrpc.getMemberRemoveMethod(), "/cluster/member/remove", guard.requireRoot(cluster::remove)),
+                rpc(ClusterGrpc.getMemberUpdateMethod(), "/cluster/member/update", guard.requireRoot(cluster::update)),
                 rpc(
                         ClusterGrpc.getMemberPromoteMethod(),
                         "/cluster/member/promote",
@@ -174,23 +154,14 @@ public final class V3Calls {
 
     private Stream<Rpc<?, ?>> maintenance(MaintenanceCalls maintenance) {
         return Stream.of(
-                rpc(
-                        MaintenanceGrpc.getStatusMethod(),
-                        "/maintenance/status",
-                        require(ANY_USER, maintenance::status)),
+                rpc(MaintenanceGrpc.getStatusMethod(), "/maintenance/status", require(ANY_USER, maintenance::status)),
                 rpc(MaintenanceGrpc.getAlarmMethod(), "/maintenance/alarm", alarm(maintenance)),
                 rpc(
                         MaintenanceGrpc.getDefragmentMethod(),
                         "/maintenance/defragment",
                         require(ROOT, maintenance::defragment)),
-                rpc(
-                        MaintenanceGrpc.getHashMethod(),
-                        "/maintenance/hash",
-                        require(ROOT, maintenance::hash)),
-                rpc(
-                        MaintenanceGrpc.getHashKVMethod(),
-                        "/maintenance/hashkv",
-                        require(ROOT, maintenance::hashKv)),
+                rpc(MaintenanceGrpc.getHashMethod(), "/maintenance/hash", require(ROOT, maintenance::hash)),
+                rpc(MaintenanceGrpc.getHashKVMethod(), "/maintenance/hashkv", require(ROOT, maintenance::hashKv)),
                 rpc(
                         MaintenanceGrpc.getMoveLeaderMethod(),
                         "/maintenance/transfer-leadership",
@@ -204,11 +175,7 @@ public final class V3Calls {
     private <Q extends Message, A extends Message> Rpc<Q, A> rpc(
             MethodDescriptor<Q, A> method, String path, AuthenticatedCall<Q, A> call) {
         var handler = unlessLearner(exposesData(path) ? corruptionFilter.wrapUnary(call) : call);
-        return new Rpc<>(
-                method,
-                path,
-                (request, headers) -> guard.call(handler, request, headers),
-                new CallCounter());
+        return new Rpc<>(method, path, (request, headers) -> guard.call(handler, request, headers), new CallCounter());
     }
 
     private <Q, A> AuthenticatedCall<Q, A> require(
@@ -220,31 +187,25 @@ public final class V3Calls {
         var listing = require(ANY_USER, maintenance::alarm);
         var changing = guard.requireRoot(maintenance::alarm);
         return (request, auth) ->
-                (request.getAction() == AlarmRequest.AlarmAction.GET ? listing : changing)
-                        .handle(request, auth);
+                (request.getAction() == AlarmRequest.AlarmAction.GET ? listing : changing).handle(request, auth);
     }
 
     /** The other calls must work on a corrupt member, to diagnose and replace it. */
     private static boolean exposesData(String path) {
-        return !path.startsWith("/cluster/")
-                && !path.equals("/auth/authenticate")
-                && !path.startsWith("/maintenance/");
+        return !path.startsWith("/cluster/") && !path.equals("/auth/authenticate") && !path.startsWith("/maintenance/");
     }
 
     /** A learner serves only serializable ranges and Status. */
-    private <Q extends Message, A extends Message> AuthenticatedCall<Q, A> unlessLearner(
-            AuthenticatedCall<Q, A> call) {
+    private <Q extends Message, A extends Message> AuthenticatedCall<Q, A> unlessLearner(AuthenticatedCall<Q, A> call) {
         return (request, auth) -> {
             if (replica.status().role() == RaftRole.LEARNER && !suitsLearner(request)) {
-                return CompletableFuture.completedFuture(
-                        RpcResult.failed(EtcdError.LEARNER_CANNOT));
+                return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.LEARNER_CANNOT));
             }
             return call.handle(request, auth);
         };
     }
 
     private static boolean suitsLearner(Message request) {
-        return request instanceof StatusRequest
-                || (request instanceof RangeRequest range && range.getSerializable());
+        return request instanceof StatusRequest || (request instanceof RangeRequest range && range.getSerializable());
     }
 }

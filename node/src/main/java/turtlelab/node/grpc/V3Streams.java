@@ -67,22 +67,16 @@ public final class V3Streams {
                         guarded(new KeepAliveServer(guard, lessor))),
                 rpc(LockGrpc.getLockMethod(), "/lock/lock", new LockCalls(guard, queues).lock()),
                 rpc(ElectionGrpc.getCampaignMethod(), "/election/campaign", elections.campaign()),
-                rpc(
-                        ElectionGrpc.getObserveMethod(),
-                        "/election/observe",
-                        guard.failOnAuthEnable(elections.observe())),
+                rpc(ElectionGrpc.getObserveMethod(), "/election/observe", guard.failOnAuthEnable(elections.observe())),
                 watch(new WatchCalls(guard, watchHub, limits.maxRequestBytes())),
                 StreamingRpc.of(
-                        KVGrpc.getRangeStreamMethod(),
-                        "/kv/rangestream",
-                        leader.wrap(RangeStream.server(unary))),
+                        KVGrpc.getRangeStreamMethod(), "/kv/rangestream", leader.wrap(RangeStream.server(unary))),
                 // Learners serve it too, and it needs no leader.
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),
                         "/maintenance/snapshot",
                         corruptionFilter.wrap(
-                                guard.failOnAuthEnable(
-                                        guard.wrap(RequiredPermission.Level.ROOT, snapshot)))));
+                                guard.failOnAuthEnable(guard.wrap(RequiredPermission.Level.ROOT, snapshot)))));
     }
 
     private StreamingRpc<WatchRequest, WatchReply> watch(WatchCalls calls) {

@@ -42,8 +42,7 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
             GoHttpErrors.error(
                     request,
                     MISDIRECTED,
-                    ("host \"%s\" is not allowed: start this node with --host-whitelist=%s (the"
-                                            + " list guards")
+                    ("host \"%s\" is not allowed: start this node with --host-whitelist=%s (the" + " list guards")
                                     .formatted(host, host)
                             + " against DNS rebinding)");
             return false;
@@ -75,8 +74,6 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
         }
         int colon = host.lastIndexOf(':');
         var name = colon > host.lastIndexOf(']') ? host.substring(0, colon) : host;
-        return name.startsWith("[") && name.endsWith("]")
-                ? name.substring(1, name.length() - 1)
-                : name;
+        return name.startsWith("[") && name.endsWith("]") ? name.substring(1, name.length() - 1) : name;
     }
 }

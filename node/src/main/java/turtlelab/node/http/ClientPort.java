@@ -73,10 +73,7 @@ public final class ClientPort implements AutoCloseable {
 
         /** Settings without TLS or access restrictions. */
         public Settings(
-                List<InetSocketAddress> addresses,
-                RequestLimits limits,
-                String version,
-                Duration electionTimeout) {
+                List<InetSocketAddress> addresses, RequestLimits limits, String version, Duration electionTimeout) {
             this(
                     new ListenAddresses(addresses),
                     new ListenAddresses(List.of()),
@@ -95,8 +92,7 @@ public final class ClientPort implements AutoCloseable {
      * @param module additional routes, such as v2
      * @throws java.net.BindException with etcd's message, if an address cannot be bound
      */
-    public static ClientPort open(
-            Settings settings, ClientServices services, RouteModule module, TimeSource time)
+    public static ClientPort open(Settings settings, ClientServices services, RouteModule module, TimeSource time)
             throws Exception {
         var limits = settings.limits();
         try (var opening = new Closer()) {
@@ -106,37 +102,26 @@ public final class ClientPort implements AutoCloseable {
                     new CorruptionFilter(services.replica().maintenance().corruptionGate());
             var api = api(services, settings, leader, corruption, opening);
             var admission = AdmissionConfig.of(limits, services.fatal());
-            var rpc =
-                    opening.add(
-                            RpcServer.start(
-                                    api, services.replica(), admission, settings.keepalive()));
+            var rpc = opening.add(RpcServer.start(api, services.replica(), admission, settings.keepalive()));
             rpc.repeat(settings.electionTimeout(), leader::tick);
             rpc.repeat(settings.electionTimeout(), corruption::tick);
-            var healthTimeout =
-                    Collections.max(List.of(MIN_HEALTH_TIMEOUT, settings.electionTimeout()));
+            var healthTimeout = Collections.max(List.of(MIN_HEALTH_TIMEOUT, settings.electionTimeout()));
             var health = new HealthEndpoint(services.replica(), healthTimeout, time);
             var http = new HttpApi(services, health, api, rpc, settings);
             Consumer<JavalinConfig> routes = config -> http.addTo(config, module);
-            var mux =
-                    opening.add(
-                            ConnectionMux.open(
-                                    new PortConfig("client", settings.addresses(), time),
-                                    List.of(
-                                            new ProtocolRoute(
-                                                    ProtocolMatcher.HTTP2, rpc.receiver())),
-                                    settings.http().all().isEmpty() ? routes : _ -> {}));
+            var mux = opening.add(ConnectionMux.open(
+                    new PortConfig("client", settings.addresses(), time),
+                    List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
+                    settings.http().all().isEmpty() ? routes : _ -> {}));
 
             opening.add(serveHttp("client", settings.http(), routes, time));
-            opening.add(
-                    serveHttp(
-                            "metrics", settings.metrics(), it -> http.addMetrics(it.routes), time));
+            opening.add(serveHttp("metrics", settings.metrics(), it -> http.addMetrics(it.routes), time));
             return new ClientPort(mux.addresses(), api, opening.keep());
         }
     }
 
     private static AutoCloseable serveHttp(
-            String name, ListenAddresses addresses, Consumer<JavalinConfig> routes, TimeSource time)
-            throws Exception {
+            String name, ListenAddresses addresses, Consumer<JavalinConfig> routes, TimeSource time) throws Exception {
         return addresses.all().isEmpty()
                 ? () -> {}
                 : ConnectionMux.open(new PortConfig(name, addresses, time), List.of(), routes);
@@ -155,30 +140,17 @@ public final class ClientPort implements AutoCloseable {
             Closer opening) {
         var limits = settings.limits();
         // Patroni lists members before it logs in; allow that if client certificates are required.
-        var toList =
-                settings.addresses().allowAnonymous() || settings.http().allowAnonymous()
-                        ? RequiredPermission.Level.ANY_USER
-                        : RequiredPermission.Level.ANYBODY;
+        var toList = settings.addresses().allowAnonymous() || settings.http().allowAnonymous()
+                ? RequiredPermission.Level.ANY_USER
+                : RequiredPermission.Level.ANYBODY;
         var guard = new AuthGuard(services.replica(), services.authenticator().tokens());
         var reads = workers("read-", MAX_WAITING_READS, opening);
         var hashing = workers("password-", MAX_WAITING_PASSWORDS, opening);
         var queues = opening.add(LockQueues.start(services.replica(), services.lessor()));
-        var calls =
-                new ArrayList<>(
-                        V3Calls.of(
-                                guard,
-                                services.members(),
-                                services.lessor(),
-                                queues,
-                                limits,
-                                reads,
-                                toList,
-                                services.info()));
-        calls.addAll(
-                V3Calls.ofAccounts(
-                        guard,
-                        new AccountCalls(
-                                guard, services.authenticator().passwordHasher(), hashing)));
+        var calls = new ArrayList<>(V3Calls.of(
+                guard, services.members(), services.lessor(), queues, limits, reads, toList, services.info()));
+        calls.addAll(V3Calls.ofAccounts(
+                guard, new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
         return new V3Api(
                 calls,
                 new V3Streams(guard, services.lessor(), queues, leader, corruption)
@@ -191,19 +163,17 @@ public final class ClientPort implements AutoCloseable {
     }
 
     private static Executor workers(String name, int maxWaiting, Closer opening) {
-        var workers =
-                new ThreadPoolExecutor(
-                        WORKERS,
-                        WORKERS,
-                        0,
-                        TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(maxWaiting),
-                        Thread.ofPlatform().daemon().name(name, 0).factory());
-        opening.add(
-                () -> {
-                    workers.shutdown();
-                    workers.getQueue().clear();
-                });
+        var workers = new ThreadPoolExecutor(
+                WORKERS,
+                WORKERS,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(maxWaiting),
+                Thread.ofPlatform().daemon().name(name, 0).factory());
+        opening.add(() -> {
+            workers.shutdown();
+            workers.getQueue().clear();
+        });
         return workers;
     }
 

@@ -31,11 +31,7 @@ public record ClientServices(
         FatalHandler fatal) {
     /** Services without node metrics or auth tokens. */
     public ClientServices(
-            Replica replica,
-            MemberService members,
-            Lessor lessor,
-            WatchHub watchHub,
-            FatalHandler fatal) {
+            Replica replica, MemberService members, Lessor lessor, WatchHub watchHub, FatalHandler fatal) {
         this(
                 replica,
                 members,

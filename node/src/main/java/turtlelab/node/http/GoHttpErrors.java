@@ -8,8 +8,7 @@ public final class GoHttpErrors {
     public static final String TYPE = "text/plain; charset=utf-8";
 
     /** The headers of every error, besides its content type. */
-    public static final Map<String, String> ERROR_HEADERS =
-            Map.of("X-Content-Type-Options", "nosniff");
+    public static final Map<String, String> ERROR_HEADERS = Map.of("X-Content-Type-Options", "nosniff");
 
     private GoHttpErrors() {}
 

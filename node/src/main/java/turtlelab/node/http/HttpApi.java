@@ -28,14 +28,13 @@ import turtlelab.node.replica.ReplicaSettings;
 final class HttpApi {
     private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
 
-    static final List<HandlerType> METHODS =
-            List.of(
-                    HandlerType.GET,
-                    HandlerType.HEAD,
-                    HandlerType.POST,
-                    HandlerType.PUT,
-                    HandlerType.PATCH,
-                    HandlerType.DELETE);
+    static final List<HandlerType> METHODS = List.of(
+            HandlerType.GET,
+            HandlerType.HEAD,
+            HandlerType.POST,
+            HandlerType.PUT,
+            HandlerType.PATCH,
+            HandlerType.DELETE);
 
     /** Added to the request timeout, so that the replica's more specific error comes first. */
     private static final Duration GATEWAY_MARGIN = Duration.ofSeconds(5);
@@ -54,12 +53,7 @@ final class HttpApi {
      *
      * @param rpc serves the same calls over gRPC
      */
-    HttpApi(
-            ClientServices services,
-            HealthEndpoint health,
-            V3Api api,
-            RpcServer rpc,
-            ClientPort.Settings settings) {
+    HttpApi(ClientServices services, HealthEndpoint health, V3Api api, RpcServer rpc, ClientPort.Settings settings) {
         var limits = settings.limits();
         var requestTimeout = ReplicaSettings.requestTimeout(settings.electionTimeout());
         this.access = settings.access();
@@ -82,8 +76,7 @@ final class HttpApi {
             gateway.addTo(config.routes);
             gateway.addTo(config.jetty);
         }
-        config.jetty.modifyServletContextHandler(
-                it -> it.insertHandler(new UpgradeHostFilter(access)));
+        config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeHostFilter(access)));
         // The last filter, so that requests rejected earlier are not charged.
         config.routes.before(this::admit);
         config.routes.after(bodies::release);
@@ -146,12 +139,8 @@ final class HttpApi {
         routes.get(path, handler);
         METHODS.stream()
                 .filter(method -> !method.equals(HandlerType.GET))
-                .forEach(
-                        method ->
-                                routes.addHttpHandler(
-                                        method,
-                                        path,
-                                        request -> GoHttpErrors.methodNotAllowed(request, "GET")));
+                .forEach(method ->
+                        routes.addHttpHandler(method, path, request -> GoHttpErrors.methodNotAllowed(request, "GET")));
     }
 
     /**

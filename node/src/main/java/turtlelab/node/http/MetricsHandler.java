@@ -48,9 +48,7 @@ final class MetricsHandler {
 
     private void proposals(NodeMetrics node) {
         endpoint.counter(
-                "etcd_server_leader_changes_seen_total",
-                "The number of leader changes seen.",
-                node::leaderChanges);
+                "etcd_server_leader_changes_seen_total", "The number of leader changes seen.", node::leaderChanges);
         endpoint.gauge(
                 "etcd_server_proposals_pending",
                 "The current number of pending proposals to commit.",

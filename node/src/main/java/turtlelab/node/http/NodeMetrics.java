@@ -3,23 +3,22 @@ package turtlelab.node.http;
 /** A source of the node's internal counters for {@code /metrics}. Thread-safe and non-blocking. */
 public interface NodeMetrics {
     /** Reports zero for everything. */
-    NodeMetrics UNKNOWN =
-            new NodeMetrics() {
-                @Override
-                public long leaderChanges() {
-                    return 0;
-                }
+    NodeMetrics UNKNOWN = new NodeMetrics() {
+        @Override
+        public long leaderChanges() {
+            return 0;
+        }
 
-                @Override
-                public long pendingProposals() {
-                    return 0;
-                }
+        @Override
+        public long pendingProposals() {
+            return 0;
+        }
 
-                @Override
-                public long failedProposals() {
-                    return 0;
-                }
-            };
+        @Override
+        public long failedProposals() {
+            return 0;
+        }
+    };
 
     /** How often this member has seen a new leader since it started. */
     long leaderChanges();

@@ -38,18 +38,16 @@ final class ProbeEndpoints {
     }
 
     ProbeEndpoints(Replica replica, Duration timeout, PrometheusRegistry registry) {
-        this.lastResults =
-                Gauge.builder()
-                        .name("etcd_server_healthcheck")
-                        .help("1 if the check last passed.")
-                        .labelNames("type", "name")
-                        .register(registry);
-        this.results =
-                Counter.builder()
-                        .name("etcd_server_healthchecks_total")
-                        .help("Checks by result.")
-                        .labelNames("type", "name", "status")
-                        .register(registry);
+        this.lastResults = Gauge.builder()
+                .name("etcd_server_healthcheck")
+                .help("1 if the check last passed.")
+                .labelNames("type", "name")
+                .register(registry);
+        this.results = Counter.builder()
+                .name("etcd_server_healthchecks_total")
+                .help("Checks by result.")
+                .labelNames("type", "name", "status")
+                .register(registry);
         this.replica = replica;
         this.timeout = timeout;
     }
@@ -59,27 +57,20 @@ final class ProbeEndpoints {
         add(
                 routes,
                 "/readyz",
-                new TreeMap<>(
-                        Map.of(
-                                "data_corruption", this::dataCorruption,
-                                "linearizable_read", this::linearizableRead,
-                                "non_learner", this::nonLearner,
-                                "serializable_read", this::serializableRead)));
+                new TreeMap<>(Map.of(
+                        "data_corruption", this::dataCorruption,
+                        "linearizable_read", this::linearizableRead,
+                        "non_learner", this::nonLearner,
+                        "serializable_read", this::serializableRead)));
     }
 
     private void add(RoutesConfig routes, String path, SequencedMap<String, Check> checks) {
         HttpApi.getOnly(routes, path, request -> serve(request, path, chosen(request, checks)));
-        checks.forEach(
-                (name, check) ->
-                        HttpApi.getOnly(
-                                routes,
-                                path + "/" + name,
-                                request ->
-                                        serve(request, path, new TreeMap<>(Map.of(name, check)))));
+        checks.forEach((name, check) -> HttpApi.getOnly(
+                routes, path + "/" + name, request -> serve(request, path, new TreeMap<>(Map.of(name, check)))));
     }
 
-    private static SequencedMap<String, Check> chosen(
-            Context request, SequencedMap<String, Check> all) {
+    private static SequencedMap<String, Check> chosen(Context request, SequencedMap<String, Check> all) {
         var chosen = new TreeMap<>(all);
         var allowed = request.queryParams("allowlist");
         if (!allowed.isEmpty()) {
@@ -89,8 +80,7 @@ final class ProbeEndpoints {
         return chosen;
     }
 
-    private void serve(Context request, String path, SequencedMap<String, Check> checks)
-            throws InterruptedException {
+    private void serve(Context request, String path, SequencedMap<String, Check> checks) throws InterruptedException {
         var report = new StringBuilder();
         var failed = false;
         for (var check : checks.entrySet()) {
@@ -113,9 +103,7 @@ final class ProbeEndpoints {
 
     /** Local state can be read: the process is alive. */
     private Optional<String> serializableRead() {
-        return replica.state().kv().revision() > 0
-                ? Optional.empty()
-                : Optional.of("RANGE ERROR: no revision");
+        return replica.state().kv().revision() > 0 ? Optional.empty() : Optional.of("RANGE ERROR: no revision");
     }
 
     private Optional<String> linearizableRead() throws InterruptedException {

@@ -22,31 +22,27 @@ record EntrySummary(String kind, String key) {
     }
 
     static RaftStatusReport.LogLine of(RaftEntry entry) {
-        var summary =
-                switch (entry.kind()) {
-                    case EMPTY -> new EntrySummary("empty");
-                    case MEMBERSHIP -> new EntrySummary("members");
-                    case COMMAND -> ofCommand(entry.data());
-                };
-        return new RaftStatusReport.LogLine(
-                entry.index(), entry.term(), summary.kind(), summary.key());
+        var summary = switch (entry.kind()) {
+            case EMPTY -> new EntrySummary("empty");
+            case MEMBERSHIP -> new EntrySummary("members");
+            case COMMAND -> ofCommand(entry.data());
+        };
+        return new RaftStatusReport.LogLine(entry.index(), entry.term(), summary.kind(), summary.key());
     }
 
     private static EntrySummary ofCommand(Bytes data) {
         try {
             return ofCommand(CommandCodec.decode(data).command());
-        } catch (
-                MalformedCommandException
-                        _) { // the node reports the error when it applies the entry
+        } catch (MalformedCommandException _) { // the node reports the error when it applies the entry
             return new EntrySummary("unknown");
         }
     }
 
     private static EntrySummary ofCommand(Command command) {
         return switch (command) {
-            case Command.Authenticated(_, var inner) -> ofCommand(inner);
+            case Command.Authenticated(var _, var inner) -> ofCommand(inner);
             case Command.Write(var operation) -> ofOperation(operation);
-            case Command.WriteInTerm(var operation, _) -> ofOperation(operation);
+            case Command.WriteInTerm(var operation, var _) -> ofOperation(operation);
             case Command.V2(var change) -> ofV2(change);
             case Command.Compact _ -> new EntrySummary("compact");
             case Command.GrantLease _ -> new EntrySummary("lease");
@@ -55,7 +51,7 @@ record EntrySummary(String kind, String key) {
             case Command.PublishMember _ -> new EntrySummary("name");
             case Command.SetClusterVersion _ -> new EntrySummary("version");
             case Command.RaiseAlarm _, Command.DisarmAlarm _ ->
-                    new EntrySummary(command.equals(HashCheckpoint.MARKER) ? "compare" : "alarm");
+                new EntrySummary(command.equals(HashCheckpoint.MARKER) ? "compare" : "alarm");
             case Command.V2Auth _, Command.ChangeAccounts _ -> new EntrySummary("accounts");
             case Command.LogIn _ -> new EntrySummary("login");
         };
@@ -67,21 +63,20 @@ record EntrySummary(String kind, String key) {
             case Operation.Delete delete -> keyed("delete", delete.range().key());
             case Operation.Range range -> keyed("range", range.range().key());
             case Operation.Txn txn ->
-                    new EntrySummary(
-                            "txn",
-                            txn.success().isEmpty()
-                                    ? ""
-                                    : ofOperation(txn.success().getFirst()).key());
+                new EntrySummary(
+                        "txn",
+                        txn.success().isEmpty()
+                                ? ""
+                                : ofOperation(txn.success().getFirst()).key());
         };
     }
 
     private static EntrySummary ofV2(V2Command change) {
-        var kind =
-                switch (change) {
-                    case V2Command.Delete _, V2Command.CompareAndDelete _ -> "delete";
-                    case V2Command.Expire _ -> "expire";
-                    default -> "put";
-                };
+        var kind = switch (change) {
+            case V2Command.Delete _, V2Command.CompareAndDelete _ -> "delete";
+            case V2Command.Expire _ -> "expire";
+            default -> "put";
+        };
         return keyed(kind, Bytes.utf8(change.path()));
     }
 

@@ -28,8 +28,7 @@ final class FaultyDisk implements IoInterceptor {
     }
 
     @Override
-    public void write(Object file, long length, UndoSource undo, Operation write)
-            throws IOException {
+    public void write(Object file, long length, UndoSource undo, Operation write) throws IOException {
         checkSpace();
         unsynced.write(file, length, undo, write);
     }

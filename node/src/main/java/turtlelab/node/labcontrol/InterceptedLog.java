@@ -70,8 +70,7 @@ record InterceptedLog(LogDirectory real, IoInterceptor disk) implements LogDirec
         @Override
         public void write(long position, ByteBuffer bytes) throws IOException {
             int length = bytes.remaining();
-            disk.write(
-                    real, length, () -> undo(position, length), () -> real.write(position, bytes));
+            disk.write(real, length, () -> undo(position, length), () -> real.write(position, bytes));
         }
 
         private Operation undo(long position, int length) throws IOException {

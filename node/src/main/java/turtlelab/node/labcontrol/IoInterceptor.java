@@ -10,8 +10,7 @@ import turtlelab.node.storage.files.StateFolder;
 interface IoInterceptor extends DiskLayer {
 
     /** Runs a write that replaces {@code length} bytes of a file. */
-    default void write(Object file, long length, UndoSource undo, Operation write)
-            throws IOException {
+    default void write(Object file, long length, UndoSource undo, Operation write) throws IOException {
         write.run();
     }
 

@@ -55,13 +55,10 @@ public final class LabControlServer {
         this.data = data;
         isEnabled = "on".equals(environment.get(LabSocket.VARIABLE));
         challenge =
-                isEnabled && new ChallengeData(data).isMarked()
-                        ? Optional.of(new ChallengeRules())
-                        : Optional.empty();
-        labTime =
-                Optional.ofNullable(environment.get(LabClock.VARIABLE))
-                        .filter(_ -> isEnabled)
-                        .map(file -> new LabTime(time, clockIn(Path.of(file))));
+                isEnabled && new ChallengeData(data).isMarked() ? Optional.of(new ChallengeRules()) : Optional.empty();
+        labTime = Optional.ofNullable(environment.get(LabClock.VARIABLE))
+                .filter(_ -> isEnabled)
+                .map(file -> new LabTime(time, clockIn(Path.of(file))));
     }
 
     /**
@@ -100,8 +97,7 @@ public final class LabControlServer {
             disk.changeMetadata(() -> {}); // a power loss never undoes the bootstrap
             var server = socket.listen();
             socket.file().toFile().deleteOnExit();
-            ControlSocketServer.open(
-                    "lab-control", server, () -> request -> handle(request, inspector));
+            ControlSocketServer.open("lab-control", server, () -> request -> handle(request, inspector));
         } catch (IOException e) {
             LOG.warn(
                     "cannot open the lab control socket for disk and clock faults: {}: {}",
@@ -136,7 +132,9 @@ public final class LabControlServer {
     private void losePower() throws IOException {
         CompletableFuture.delayedExecutor(KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(1));
-        LOG.warn("injected power loss: dropped {} unsynced writes", disk.unsynced().losePower());
+        LOG.warn(
+                "injected power loss: dropped {} unsynced writes",
+                disk.unsynced().losePower());
     }
 
     private void set(NodeFaults faults) {
@@ -152,10 +150,7 @@ public final class LabControlServer {
     public static int forward(Path data, String line, PrintStream err) {
         try {
             if (line.equals("-")) {
-                new LabSocket(data)
-                        .forward(
-                                new BufferedReader(new InputStreamReader(System.in, UTF_8)),
-                                System.out);
+                new LabSocket(data).forward(new BufferedReader(new InputStreamReader(System.in, UTF_8)), System.out);
                 return 0;
             }
             new LabSocket(data).send(line);

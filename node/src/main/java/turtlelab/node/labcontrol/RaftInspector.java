@@ -29,8 +29,7 @@ import turtlelab.node.replica.Replica;
  */
 public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier failures) {
 
-    private static final Pattern REQUEST =
-            Pattern.compile(RaftStatusReport.REQUEST + " (\\d{1,18}) (\\d{1,18})");
+    private static final Pattern REQUEST = Pattern.compile(RaftStatusReport.REQUEST + " (\\d{1,18}) (\\d{1,18})");
     private static final long TIMEOUT_SECONDS = 2;
 
     /**
@@ -50,10 +49,8 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
         if (!matcher.matches()) {
             return ControlSocketServer.NOT_UNDERSTOOD;
         }
-        var known =
-                new LogPosition(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
-        return ControlConnection.encode(
-                report(inspect(RaftStatusReport.MAX_ENTRIES), known, followsLab));
+        var known = new LogPosition(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
+        return ControlConnection.encode(report(inspect(RaftStatusReport.MAX_ENTRIES), known, followsLab));
     }
 
     private RaftConsensus.Inspection inspect(int entries) throws IOException {
@@ -64,20 +61,17 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
         }
     }
 
-    private RaftStatusReport report(
-            RaftConsensus.Inspection view, LogPosition known, boolean followsLab) {
+    private RaftStatusReport report(RaftConsensus.Inspection view, LogPosition known, boolean followsLab) {
         var status = view.view().status();
-        var state =
-                new RaftStatusReport.RoleState(
-                        hex(status.self()),
-                        reportedRole(status.role()),
-                        status.term(),
-                        hex(status.leader()),
-                        hex(view.view().vote()));
-        var lines = after(known, view.view().tail()).stream().map(EntrySummary::of).toList();
-        var log =
-                new RaftStatusReport.LogTail(
-                        status.lastIndex(), status.commitIndex(), status.appliedIndex(), lines);
+        var state = new RaftStatusReport.RoleState(
+                hex(status.self()),
+                reportedRole(status.role()),
+                status.term(),
+                hex(status.leader()),
+                hex(view.view().vote()));
+        var lines =
+                after(known, view.view().tail()).stream().map(EntrySummary::of).toList();
+        var log = new RaftStatusReport.LogTail(status.lastIndex(), status.commitIndex(), status.appliedIndex(), lines);
         return new RaftStatusReport(
                 state,
                 timing(view, followsLab),
@@ -86,10 +80,7 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
                 status.membership().hashCode(),
                 failures.getAsLong(),
                 view.view().peers().stream()
-                        .map(
-                                it ->
-                                        new RaftStatusReport.PeerIndexes(
-                                                hex(it.id()), it.next(), it.match()))
+                        .map(it -> new RaftStatusReport.PeerIndexes(hex(it.id()), it.next(), it.match()))
                         .toList(),
                 view.view().syncing(),
                 engine.arrivals(),
@@ -102,8 +93,7 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
         return tail.subList(at + 1, tail.size());
     }
 
-    private static RaftStatusReport.Timing timing(
-            RaftConsensus.Inspection view, boolean followsLab) {
+    private static RaftStatusReport.Timing timing(RaftConsensus.Inspection view, boolean followsLab) {
         var timer = view.view().timer();
         long tick = view.tick().toNanos();
         return new RaftStatusReport.Timing(

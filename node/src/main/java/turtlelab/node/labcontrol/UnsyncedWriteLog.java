@@ -53,12 +53,11 @@ final class UnsyncedWriteLog {
             barrier(write);
             return;
         }
-        access(
-                () -> {
-                    var undo = source.capture();
-                    write.run();
-                    add(file, (int) length + ENTRY_OVERHEAD, undo);
-                });
+        access(() -> {
+            var undo = source.capture();
+            write.run();
+            add(file, (int) length + ENTRY_OVERHEAD, undo);
+        });
     }
 
     /** Runs an fsync. One that a power loss overtakes never returns, so nothing is acknowledged. */
@@ -70,11 +69,10 @@ final class UnsyncedWriteLog {
 
     /** Runs an operation that cannot be undone; all earlier writes then count as written back. */
     void barrier(Operation operation) throws IOException {
-        access(
-                () -> {
-                    forget(_ -> true);
-                    operation.run();
-                });
+        access(() -> {
+            forget(_ -> true);
+            operation.run();
+        });
     }
 
     /** Runs an operation, or blocks until the process ends if the power is lost. */
@@ -112,8 +110,7 @@ final class UnsyncedWriteLog {
 
     private void writeBack() {
         while (!entries.isEmpty()
-                && (bytes > MAX_BYTES
-                        || clock.since(entries.getFirst().nanos()).compareTo(WRITEBACK_AGE) > 0)) {
+                && (bytes > MAX_BYTES || clock.since(entries.getFirst().nanos()).compareTo(WRITEBACK_AGE) > 0)) {
             bytes -= entries.removeFirst().bytes();
         }
     }

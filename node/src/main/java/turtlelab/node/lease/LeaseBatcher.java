@@ -55,9 +55,7 @@ final class LeaseBatcher<Q> {
      * @param leader sends a batch; never fails, and yields empty if no leader responded
      */
     LeaseBatcher(
-            Limits limits,
-            TimeSource time,
-            Function<List<Q>, CompletableFuture<Optional<List<LeaseResult>>>> leader) {
+            Limits limits, TimeSource time, Function<List<Q>, CompletableFuture<Optional<List<LeaseResult>>>> leader) {
         this.limits = limits;
         this.time = time;
         this.leader = leader;
@@ -85,10 +83,7 @@ final class LeaseBatcher<Q> {
                     .filter(each -> time.isPast(each.deadline))
                     .forEach(late::add);
         }
-        var result =
-                leaderKnown
-                        ? new LeaseResult.TimedOut()
-                        : new LeaseResult.Failed(RaftRefusal.NO_LEADER);
+        var result = leaderKnown ? new LeaseResult.TimedOut() : new LeaseResult.Failed(RaftRefusal.NO_LEADER);
         late.forEach(each -> each.future.complete(result));
         flush();
     }
@@ -130,13 +125,11 @@ final class LeaseBatcher<Q> {
             var sent = batch;
             var results = leader.apply(batch.stream().map(Queued::request).toList());
             if (!results.isDone()) {
-                var _ =
-                        results.thenAccept(
-                                known -> {
-                                    if (finish(sent, known)) {
-                                        flush();
-                                    }
-                                });
+                var _ = results.thenAccept(known -> {
+                    if (finish(sent, known)) {
+                        flush();
+                    }
+                });
             } else if (!finish(sent, results.join())) {
                 return;
             }

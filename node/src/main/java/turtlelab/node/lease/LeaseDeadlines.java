@@ -104,9 +104,7 @@ final class LeaseDeadlines {
         return byId.compute(
                 lease.id(),
                 (_, current) ->
-                        current != null && current.lease == lease
-                                ? current
-                                : new Countdown(lease, time.nanos()));
+                        current != null && current.lease == lease ? current : new Countdown(lease, time.nanos()));
     }
 
     /** Drops leases that were revoked before their deadline. */

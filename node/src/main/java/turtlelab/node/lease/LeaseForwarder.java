@@ -14,6 +14,5 @@ public interface LeaseForwarder {
     CompletableFuture<Optional<List<LeaseResult>>> keepAlive(MemberInfo leader, List<Long> leases);
 
     /** Queries the remaining TTL of a lease. */
-    CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-            MemberInfo leader, TimeToLiveRequest request);
+    CompletableFuture<Optional<List<LeaseResult>>> timeToLive(MemberInfo leader, TimeToLiveRequest request);
 }

@@ -50,9 +50,8 @@ public final class Lessor implements AutoCloseable {
     private final LeaseBatcher<Long> keepAlives;
     private final LeaseBatcher<TimeToLiveRequest> ttlRequests;
     private final Queue<ForwardedCall> forwarded = new ConcurrentLinkedQueue<>();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("leases").factory());
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("leases").factory());
 
     /**
      * The dependencies other than the replica.
@@ -60,8 +59,7 @@ public final class Lessor implements AutoCloseable {
      * @param electionTimeout the cluster's; the minimum TTL is 1.5 times as long
      * @param timeout how long a request may wait for a leader
      */
-    public record Options(
-            TimeSource time, RandomGenerator random, Duration electionTimeout, Duration timeout) {
+    public record Options(TimeSource time, RandomGenerator random, Duration electionTimeout, Duration timeout) {
         /** The shortest TTL in whole seconds: a lease must outlive an election. */
         long minTtlSeconds() {
             return Math.ceilDiv(electionTimeout.multipliedBy(3).toMillis(), 2 * 1000);
@@ -73,8 +71,7 @@ public final class Lessor implements AutoCloseable {
      */
     public record Grant(long id, long ttlSeconds, Outcome outcome) {}
 
-    private record ForwardedCall(
-            MemberId leader, CompletableFuture<Optional<List<LeaseResult>>> result) {}
+    private record ForwardedCall(MemberId leader, CompletableFuture<Optional<List<LeaseResult>>> result) {}
 
     /** Creates a lessor that is not started yet. */
     public Lessor(Replica replica, LeaseForwarder forwarder, Options options) {
@@ -84,21 +81,14 @@ public final class Lessor implements AutoCloseable {
         var time = options.time();
         this.primary = new PrimaryLessor(replica, time);
         var timeout = options.timeout().toNanos();
-        this.keepAlives =
-                new LeaseBatcher<>(
-                        new LeaseBatcher.Limits(KEEPALIVES_PER_BATCH, timeout),
-                        time,
-                        this::keepAliveAtLeader);
-        this.ttlRequests =
-                new LeaseBatcher<>(
-                        new LeaseBatcher.Limits(1, timeout), time, this::timeToLiveAtLeader);
+        this.keepAlives = new LeaseBatcher<>(
+                new LeaseBatcher.Limits(KEEPALIVES_PER_BATCH, timeout), time, this::keepAliveAtLeader);
+        this.ttlRequests = new LeaseBatcher<>(new LeaseBatcher.Limits(1, timeout), time, this::timeToLiveAtLeader);
     }
 
     /** Starts the expiry thread. */
     public void start() {
-        var _ =
-                thread.scheduleWithFixedDelay(
-                        this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Handles a role change. Engine thread. */
@@ -119,11 +109,9 @@ public final class Lessor implements AutoCloseable {
 
     private CompletableFuture<Grant> grantNew(long ttl, int attempts, AuthInfo auth) {
         return grantAs(randomId(), ttl, auth)
-                .thenCompose(
-                        grant ->
-                                attempts > 1 && isTaken(grant.outcome())
-                                        ? grantNew(ttl, attempts - 1, auth)
-                                        : CompletableFuture.completedFuture(grant));
+                .thenCompose(grant -> attempts > 1 && isTaken(grant.outcome())
+                        ? grantNew(ttl, attempts - 1, auth)
+                        : CompletableFuture.completedFuture(grant));
     }
 
     private CompletableFuture<Grant> grantAs(long id, long ttl, AuthInfo auth) {
@@ -139,7 +127,7 @@ public final class Lessor implements AutoCloseable {
     }
 
     private static boolean isTaken(Outcome outcome) {
-        return outcome instanceof Outcome.Applied(ApplyResult.Refused(var why), _, _)
+        return outcome instanceof Outcome.Applied(ApplyResult.Refused(var why), var _, var _)
                 && why == Rejection.LEASE_EXISTS;
     }
 
@@ -179,8 +167,7 @@ public final class Lessor implements AutoCloseable {
     }
 
     /** Serves a forwarded TTL request; empty if this member is not the leader. */
-    public CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAsLeader(
-            TimeToLiveRequest request) {
+    public CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAsLeader(TimeToLiveRequest request) {
         return primary.timeToLive(request);
     }
 
@@ -229,8 +216,7 @@ public final class Lessor implements AutoCloseable {
                 .orElse(CompletableFuture.completedFuture(Optional.empty()));
     }
 
-    private CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAtLeader(
-            List<TimeToLiveRequest> batch) {
+    private CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAtLeader(List<TimeToLiveRequest> batch) {
         var request = batch.getFirst();
         if (primary.isLeader()) {
             return primary.timeToLive(request);

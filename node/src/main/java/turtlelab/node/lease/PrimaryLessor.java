@@ -57,19 +57,14 @@ final class PrimaryLessor {
         var current = termLeases;
         if (current != null) {
             // Extending is always safe, and a lease must not expire while ReadIndex is pending.
-            ids.stream()
-                    .map(this::find)
-                    .filter(Objects::nonNull)
-                    .forEach(current.deadlines()::renew);
+            ids.stream().map(this::find).filter(Objects::nonNull).forEach(current.deadlines()::renew);
         }
         return whenConfirmed(ids, this::renew);
     }
 
     /** Returns the remaining TTL of a lease; empty if this member is not the leader. */
     CompletableFuture<Optional<List<LeaseResult>>> timeToLive(TimeToLiveRequest request) {
-        return whenConfirmed(
-                List.of(request.id()),
-                (termLeases, id) -> describe(termLeases, id, request.keys()));
+        return whenConfirmed(List.of(request.id()), (termLeases, id) -> describe(termLeases, id, request.keys()));
     }
 
     /** The remaining time of a lease; its full TTL if this member is not the leader. */
@@ -92,9 +87,8 @@ final class PrimaryLessor {
         }
         var due = current.deadlines().due(MAX_EXPIRED);
         if (!due.isEmpty()) {
-            current.expiring(
-                    replica.execute(new Command.ExpireLeases(due, current.term()))
-                            .thenAccept(outcome -> countExpired(outcome, due.size())));
+            current.expiring(replica.execute(new Command.ExpireLeases(due, current.term()))
+                    .thenAccept(outcome -> countExpired(outcome, due.size())));
         }
     }
 
@@ -120,14 +114,11 @@ final class PrimaryLessor {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return replica.readIndex()
-                .thenApply(
-                        point ->
-                                point.confirmed() && termLeases == current
-                                        ? Optional.of(
-                                                ids.stream()
-                                                        .map(id -> handler.apply(current, id))
-                                                        .toList())
-                                        : Optional.empty());
+                .thenApply(point -> point.confirmed() && termLeases == current
+                        ? Optional.of(ids.stream()
+                                .map(id -> handler.apply(current, id))
+                                .toList())
+                        : Optional.empty());
     }
 
     private LeaseResult renew(LeaderTermLeases current, long id) {
@@ -144,8 +135,7 @@ final class PrimaryLessor {
         var remaining = lease == null ? Duration.ZERO : current.deadlines().remaining(lease);
         return lease == null || remaining.compareTo(Duration.ZERO) <= 0
                 ? new LeaseResult.NotFound()
-                : new LeaseResult.Alive(
-                        remaining.toSeconds(), lease.ttlSeconds(), keys ? lease.keys() : List.of());
+                : new LeaseResult.Alive(remaining.toSeconds(), lease.ttlSeconds(), keys ? lease.keys() : List.of());
     }
 
     private @Nullable Lease find(long id) {

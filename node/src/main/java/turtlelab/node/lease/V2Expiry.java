@@ -25,9 +25,8 @@ public final class V2Expiry implements AutoCloseable {
 
     private final Replica replica;
     private final TimeSource time;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("v2-expiry").factory());
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("v2-expiry").factory());
     private CompletableFuture<?> inFlight = DONE;
 
     V2Expiry(Replica replica, TimeSource time) {
@@ -38,9 +37,7 @@ public final class V2Expiry implements AutoCloseable {
     /** Starts the task on its own thread. On a follower it only checks the role. */
     public static V2Expiry start(Replica replica, TimeSource time) {
         var expiry = new V2Expiry(replica, time);
-        var _ =
-                expiry.thread.scheduleWithFixedDelay(
-                        expiry::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = expiry.thread.scheduleWithFixedDelay(expiry::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         return expiry;
     }
 
@@ -63,12 +60,10 @@ public final class V2Expiry implements AutoCloseable {
 
     private CompletableFuture<?> expireDueKeys() {
         long now = time.now().toEpochMilli();
-        if (replica.status().role() != RaftRole.LEADER
-                || replica.state().v2().nextExpirationMillis() > now) {
+        if (replica.status().role() != RaftRole.LEADER || replica.state().v2().nextExpirationMillis() > now) {
             return DONE;
         }
-        return replica.execute(new Command.V2(new V2Command.Expire(now)))
-                .thenCompose(this::continueAfter);
+        return replica.execute(new Command.V2(new V2Command.Expire(now))).thenCompose(this::continueAfter);
     }
 
     private CompletableFuture<?> continueAfter(Outcome outcome) {

@@ -36,8 +36,7 @@ public final class ConnectionMux implements AutoCloseable {
      * @param http adds the HTTP routes
      * @throws java.net.BindException in etcd's words, when an address cannot be had
      */
-    public static ConnectionMux open(
-            PortConfig port, List<ProtocolRoute> routes, Consumer<JavalinConfig> http)
+    public static ConnectionMux open(PortConfig port, List<ProtocolRoute> routes, Consumer<JavalinConfig> http)
             throws Exception {
         try (var opening = new Closer()) {
             var server = opening.add(JavalinServer.start(port.name(), http));
@@ -47,10 +46,9 @@ public final class ConnectionMux implements AutoCloseable {
             var sockets = new HashMap<ServerSocketChannel, List<ProtocolRoute>>();
             var addresses = new ArrayList<InetSocketAddress>();
             for (var address : port.addresses().all()) {
-                var socket =
-                        address instanceof UnixDomainSocketAddress file
-                                ? opening.add(UnixSocketListener.open(file)).socket()
-                                : opening.add(ListeningSocket.open((InetSocketAddress) address));
+                var socket = address instanceof UnixDomainSocketAddress file
+                        ? opening.add(UnixSocketListener.open(file)).socket()
+                        : opening.add(ListeningSocket.open((InetSocketAddress) address));
                 sockets.put(socket, tlsAcceptor.routesAt(address));
                 if (socket.getLocalAddress() instanceof InetSocketAddress bound) {
                     addresses.add(bound);

@@ -28,8 +28,7 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup {
 
     /** Closes all connections, stops the threads, and waits briefly for them. */
     public void stop() throws InterruptedException {
-        shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS)
-                .await(2L * STOP_MILLIS, TimeUnit.MILLISECONDS);
+        shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS).await(2L * STOP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -21,8 +21,7 @@ final class ListeningSocket {
      */
     static ServerSocketChannel open(InetSocketAddress address) throws IOException {
         if (address.isUnresolved()) {
-            throw new BindException(
-                    "listen tcp: lookup " + address.getHostString() + ": no such host");
+            throw new BindException("listen tcp: lookup " + address.getHostString() + ": no such host");
         }
         var socket = ServerSocketChannel.open();
         try {

@@ -52,14 +52,15 @@ final class PendingConnection {
 
     /** The matching route; empty while more bytes are needed. */
     Optional<ProtocolRoute> route() {
-        return routes.stream().filter(route -> match(route) == ProtocolMatch.YES).findFirst();
+        return routes.stream()
+                .filter(route -> match(route) == ProtocolMatch.YES)
+                .findFirst();
     }
 
     /** Whether no route can match any more. */
     boolean cannotMatch(int limit) {
         return seen.length >= limit
-                || (seen.length > 0
-                        && routes.stream().allMatch(route -> match(route) == ProtocolMatch.NO));
+                || (seen.length > 0 && routes.stream().allMatch(route -> match(route) == ProtocolMatch.NO));
     }
 
     private ProtocolMatch match(ProtocolRoute route) {

@@ -7,8 +7,7 @@ import turtlelab.node.base.TimeSource;
  *
  * @param name the thread name prefix, such as {@code client} or {@code peer}
  */
-public record PortConfig(
-        String name, ListenAddresses addresses, SnifferLimits limits, TimeSource time) {
+public record PortConfig(String name, ListenAddresses addresses, SnifferLimits limits, TimeSource time) {
 
     /** With the usual limits. */
     public PortConfig(String name, ListenAddresses addresses, TimeSource time) {

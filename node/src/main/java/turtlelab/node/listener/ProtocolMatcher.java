@@ -11,8 +11,7 @@ import java.util.List;
 @FunctionalInterface
 public interface ProtocolMatcher {
     /** The connection preface of HTTP/2 (RFC 9113, 3.4), as far as it differs from HTTP/1. */
-    ProtocolMatcher HTTP2 =
-            startsWith("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    ProtocolMatcher HTTP2 = startsWith("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
     /**
      * Matches the bytes received so far.
@@ -26,10 +25,9 @@ public interface ProtocolMatcher {
      * headers have arrived.
      */
     static ProtocolMatcher http(List<String> prefixes) {
-        var starts =
-                prefixes.stream()
-                        .map(prefix -> startsWith(prefix.getBytes(StandardCharsets.US_ASCII)))
-                        .toList();
+        var starts = prefixes.stream()
+                .map(prefix -> startsWith(prefix.getBytes(StandardCharsets.US_ASCII)))
+                .toList();
         var http1 = new Http1Matcher(SnifferLimits.STANDARD.bytes());
         return seen -> {
             var result = ProtocolMatch.NO;

@@ -41,8 +41,7 @@ final class ProtocolSniffer implements AutoCloseable {
     private final ByteBuffer scratch;
     private volatile boolean closing;
 
-    private ProtocolSniffer(PortConfig port, Map<ServerSocketChannel, List<ProtocolRoute>> sockets)
-            throws IOException {
+    private ProtocolSniffer(PortConfig port, Map<ServerSocketChannel, List<ProtocolRoute>> sockets) throws IOException {
         this.limits = port.limits();
         this.time = port.time();
         this.sockets = Map.copyOf(sockets);
@@ -58,8 +57,7 @@ final class ProtocolSniffer implements AutoCloseable {
      *
      * @param sockets the listening sockets, each with its ordered routes; closed with the sniffer
      */
-    static ProtocolSniffer start(
-            PortConfig port, Map<ServerSocketChannel, List<ProtocolRoute>> sockets)
+    static ProtocolSniffer start(PortConfig port, Map<ServerSocketChannel, List<ProtocolRoute>> sockets)
             throws IOException {
         var sniffer = new ProtocolSniffer(port, sockets);
         sniffer.thread.start();
@@ -161,8 +159,7 @@ final class ProtocolSniffer implements AutoCloseable {
     private static void handOver(PendingConnection connection) {
         try {
             var route = connection.route().orElseThrow();
-            route.receiver()
-                    .accept(new AcceptedConnection(connection.channel(), connection.prefix()));
+            route.receiver().accept(new AcceptedConnection(connection.channel(), connection.prefix()));
         } catch (IOException | RuntimeException e) {
             LOG.warn("cannot hand a connection to the gRPC or HTTP server: {}", e.toString());
             drop(connection.channel());

@@ -10,6 +10,5 @@ import java.time.Duration;
  * @param timeout the timeout for detecting the protocol
  */
 public record SnifferLimits(int bytes, int connections, Duration timeout) {
-    public static final SnifferLimits STANDARD =
-            new SnifferLimits(8 * 1024, 4096, Duration.ofSeconds(10));
+    public static final SnifferLimits STANDARD = new SnifferLimits(8 * 1024, 4096, Duration.ofSeconds(10));
 }

@@ -29,8 +29,7 @@ final class SocketAcceptor {
     private boolean backingOff;
     private long backoffDeadline;
 
-    SocketAcceptor(List<ServerSocketChannel> sockets, Selector selector, TimeSource time)
-            throws IOException {
+    SocketAcceptor(List<ServerSocketChannel> sockets, Selector selector, TimeSource time) throws IOException {
         this.time = time;
         for (var socket : sockets) {
             socket.configureBlocking(false);
@@ -52,10 +51,7 @@ final class SocketAcceptor {
                 arrived.accept(prepared(channel));
             }
         } catch (IOException e) {
-            LOG.warn(
-                    "{} temporarily cannot accept connections: {}",
-                    address(socket),
-                    e.getMessage());
+            LOG.warn("{} temporarily cannot accept connections: {}", address(socket), e.getMessage());
             backOff();
         }
     }

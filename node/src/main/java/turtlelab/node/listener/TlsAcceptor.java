@@ -44,49 +44,33 @@ final class TlsAcceptor implements AutoCloseable {
         this.port = port;
         this.routes = List.copyOf(routes);
         this.logThrottle = new LogThrottle(port.time());
-        this.maxPending =
-                Math.min(
-                        port.limits().connections(), HeapLimit.part(1, MAX_HEAP) / HANDSHAKE_BYTES);
+        this.maxPending = Math.min(port.limits().connections(), HeapLimit.part(1, MAX_HEAP) / HANDSHAKE_BYTES);
     }
 
     /** The routes of an address. A client that uses the wrong scheme is logged and rejected. */
     List<ProtocolRoute> routesAt(SocketAddress address) {
-        var all =
-                new ArrayList<>(
-                        port.addresses().plain().contains(address)
-                                ? routes
-                                : List.of(
-                                        rejecting(
-                                                NO_TLS,
-                                                "tls: first record does not look like a TLS"
-                                                        + " handshake; use https://")));
+        var all = new ArrayList<>(
+                port.addresses().plain().contains(address)
+                        ? routes
+                        : List.of(rejecting(
+                                NO_TLS, "tls: first record does not look like a TLS" + " handshake; use https://")));
         all.add(
                 port.addresses().secure().contains(address)
                         ? new ProtocolRoute(TLS, this::begin)
-                        : rejecting(
-                                TLS,
-                                "tls: this port is plain; use http://, or let it listen on"
-                                        + " https://"));
+                        : rejecting(TLS, "tls: this port is plain; use http://, or let it listen on" + " https://"));
         return all;
     }
 
     private ProtocolRoute rejecting(ProtocolMatcher matcher, String why) {
-        return new ProtocolRoute(
-                matcher,
-                connection -> {
-                    logRejection(connection, why);
-                    connection.socket().close();
-                });
+        return new ProtocolRoute(matcher, connection -> {
+            logRejection(connection, why);
+            connection.socket().close();
+        });
     }
 
     private void logRejection(AcceptedConnection connection, String why) {
-        logThrottle.warn(
-                "rejected connection from \"%s\" to the %s %s (error \"%s\")"
-                        .formatted(
-                                connection.remoteAddress().getHostAddress(),
-                                port.name(),
-                                connection.listenerName(),
-                                why));
+        logThrottle.warn("rejected connection from \"%s\" to the %s %s (error \"%s\")"
+                .formatted(connection.remoteAddress().getHostAddress(), port.name(), connection.listenerName(), why));
     }
 
     private synchronized void begin(AcceptedConnection connection) {
@@ -99,22 +83,16 @@ final class TlsAcceptor implements AutoCloseable {
 
     private void serve(AcceptedConnection connection) {
         var socket = connection.socket();
-        var deadline =
-                ForkJoinPool.commonPool()
-                        .schedule(
-                                () -> abort(socket),
-                                port.limits().timeout().toNanos(),
-                                TimeUnit.NANOSECONDS);
+        var deadline = ForkJoinPool.commonPool()
+                .schedule(() -> abort(socket), port.limits().timeout().toNanos(), TimeUnit.NANOSECONDS);
         try {
             socket.configureBlocking(true);
             handOver(socket, TlsConnection.accept(connection, port.addresses().tls()));
         } catch (IOException e) {
-            TlsErrors.describe(e)
-                    .ifPresent(
-                            why -> {
-                                logRejection(connection, why);
-                                drain(socket);
-                            });
+            TlsErrors.describe(e).ifPresent(why -> {
+                logRejection(connection, why);
+                drain(socket);
+            });
             ProtocolSniffer.drop(socket);
         } catch (RuntimeException e) {
             LOG.error("internal error in a TLS handshake; closing the connection", e);

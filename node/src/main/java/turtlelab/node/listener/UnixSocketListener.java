@@ -31,12 +31,10 @@ record UnixSocketListener(ServerSocketChannel socket, Path file) implements Auto
         var socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             deleteStale(address);
-            return new UnixSocketListener(
-                    socket.bind(address, ListeningSocket.BACKLOG), address.getPath());
+            return new UnixSocketListener(socket.bind(address, ListeningSocket.BACKLOG), address.getPath());
         } catch (IOException e) {
             socket.close();
-            var reason =
-                    new BindException("listen unix %s: bind: %s".formatted(address, describe(e)));
+            var reason = new BindException("listen unix %s: bind: %s".formatted(address, describe(e)));
             reason.initCause(e);
             throw reason;
         }

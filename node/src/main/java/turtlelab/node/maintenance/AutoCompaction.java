@@ -20,18 +20,15 @@ public final class AutoCompaction {
     private AutoCompaction() {}
 
     public static BackgroundTask start(Replica replica, AutoCompactor compactor, TimeSource time) {
-        return BackgroundTask.start(
-                "auto-compaction",
-                task -> {
-                    while (task.pause(compactor.pollInterval())) {
-                        compactIfDue(replica, compactor, time);
-                    }
-                });
+        return BackgroundTask.start("auto-compaction", task -> {
+            while (task.pause(compactor.pollInterval())) {
+                compactIfDue(replica, compactor, time);
+            }
+        });
     }
 
     /** Compacts if a compaction is due. */
-    static void compactIfDue(Replica replica, AutoCompactor compactor, TimeSource time)
-            throws InterruptedException {
+    static void compactIfDue(Replica replica, AutoCompactor compactor, TimeSource time) throws InterruptedException {
         var isLeader = replica.status().role() == RaftRole.LEADER;
         var due = compactor.poll(time.nanos(), replica.state().kv().revision(), isLeader);
         if (due.isEmpty()) {
@@ -50,9 +47,7 @@ public final class AutoCompaction {
     private static Outcome compact(Replica replica, long revision) throws InterruptedException {
         try {
             return replica.execute(
-                            Command.sentBy(
-                                    AuthInfo.node(replica.state().accounts()),
-                                    new Command.Compact(revision)))
+                            Command.sentBy(AuthInfo.node(replica.state().accounts()), new Command.Compact(revision)))
                     .get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the replica must not fail", e);
@@ -60,8 +55,7 @@ public final class AutoCompaction {
     }
 
     private static boolean isDone(Outcome outcome) {
-        return outcome instanceof Outcome.Applied(var result, _, _)
-                && (result instanceof ApplyResult.Done
-                        || result.equals(new ApplyResult.Refused(Rejection.COMPACTED)));
+        return outcome instanceof Outcome.Applied(var result, var _, var _)
+                && (result instanceof ApplyResult.Done || result.equals(new ApplyResult.Refused(Rejection.COMPACTED)));
     }
 }

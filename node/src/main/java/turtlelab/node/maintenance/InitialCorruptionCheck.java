@@ -31,18 +31,16 @@ public final class InitialCorruptionCheck {
         var own = own(replica);
         own.ifPresent(hash -> hashes.putAll(others(replica, peers, hash.revision())));
         var differing = new HashSet<MemberId>();
-        hashes.forEach(
-                (member, hash) -> {
-                    if (own.filter(it -> hash.isComparable(it) && hash.sum() != it.sum())
-                            .isPresent()) {
-                        differing.add(member);
-                    }
-                });
+        hashes.forEach((member, hash) -> {
+            if (own.filter(it -> hash.isComparable(it) && hash.sum() != it.sum())
+                    .isPresent()) {
+                differing.add(member);
+            }
+        });
         return differing;
     }
 
-    private static Map<MemberId, Hashed> others(
-            Replica replica, PeerHashClient peers, long revision) {
+    private static Map<MemberId, Hashed> others(Replica replica, PeerHashClient peers, long revision) {
         var futures = new HashMap<MemberId, CompletableFuture<Optional<Hashed>>>();
         for (var member : replica.state().members().list()) {
             if (!member.id().equals(replica.self())) {
@@ -55,21 +53,14 @@ public final class InitialCorruptionCheck {
     }
 
     private static Optional<Hashed> own(Replica replica) {
-        var future =
-                replica.maintenance()
-                        .kvHash(0)
-                        .<Optional<KvHash>>thenApply(Optional::of)
-                        .completeOnTimeout(
-                                Optional.empty(), HASH_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .exceptionally(
-                                failure -> {
-                                    LOG.error(
-                                            "cannot compute the hash of this member's data",
-                                            failure);
-                                    return Optional.empty();
-                                });
-        return future.join()
-                .flatMap(
-                        it -> it instanceof Hashed hashed ? Optional.of(hashed) : Optional.empty());
+        var future = replica.maintenance()
+                .kvHash(0)
+                .<Optional<KvHash>>thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), HASH_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .exceptionally(failure -> {
+                    LOG.error("cannot compute the hash of this member's data", failure);
+                    return Optional.empty();
+                });
+        return future.join().flatMap(it -> it instanceof Hashed hashed ? Optional.of(hashed) : Optional.empty());
     }
 }

@@ -22,9 +22,7 @@ public final class RevisionCompactor implements AutoCompactor {
     @Override
     public OptionalLong poll(long nanos, long revision, boolean isLeader) {
         var target = revision - retention;
-        return isLeader && target > 0 && target != last
-                ? OptionalLong.of(target)
-                : OptionalLong.empty();
+        return isLeader && target > 0 && target != last ? OptionalLong.of(target) : OptionalLong.empty();
     }
 
     @Override

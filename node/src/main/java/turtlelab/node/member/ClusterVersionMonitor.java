@@ -33,8 +33,7 @@ public final class ClusterVersionMonitor {
     }
 
     public static BackgroundTask start(Replica replica, PeerConnectivity connectivity) {
-        return BackgroundTask.start(
-                "cluster-version", new ClusterVersionMonitor(replica, connectivity)::run);
+        return BackgroundTask.start("cluster-version", new ClusterVersionMonitor(replica, connectivity)::run);
     }
 
     private void run(BackgroundTask task) throws InterruptedException {
@@ -51,9 +50,7 @@ public final class ClusterVersionMonitor {
      * in etcd. Otherwise a fast client's first key would take that index.
      */
     static Duration pollInterval(Replica replica) {
-        return replica.state().clusterVersion().equals(UNDECIDED)
-                ? INITIAL_INTERVAL
-                : POLL_INTERVAL;
+        return replica.state().clusterVersion().equals(UNDECIDED) ? INITIAL_INTERVAL : POLL_INTERVAL;
     }
 
     /** What this member should set the version to now; empty for most of the time. */
@@ -66,10 +63,9 @@ public final class ClusterVersionMonitor {
                 || self.filter(member -> member.started()).isEmpty()) {
             return Optional.empty();
         }
-        var all =
-                replica.state().members().list().stream()
-                        .filter(member -> !member.id().equals(replica.self()))
-                        .allMatch(member -> connectivity.activeFor(member.id()).isPresent());
+        var all = replica.state().members().list().stream()
+                .filter(member -> !member.id().equals(replica.self()))
+                .allMatch(member -> connectivity.activeFor(member.id()).isPresent());
         if (all) {
             return Optional.of(CURRENT);
         }
@@ -78,7 +74,8 @@ public final class ClusterVersionMonitor {
 
     private void set(String version) throws InterruptedException {
         try {
-            var outcome = replica.execute(new Command.SetClusterVersion(version)).get();
+            var outcome =
+                    replica.execute(new Command.SetClusterVersion(version)).get();
             if (outcome instanceof Outcome.Applied) {
                 LOG.debug("set the cluster version to {}", version);
             }

@@ -23,8 +23,7 @@ final class ReconfigurationGuard {
     private final boolean strict;
     private final int maxLearners;
 
-    ReconfigurationGuard(
-            MemberId self, PeerConnectivity connectivity, boolean strict, int maxLearners) {
+    ReconfigurationGuard(MemberId self, PeerConnectivity connectivity, boolean strict, int maxLearners) {
         this.maxLearners = maxLearners;
         this.self = self;
         this.connectivity = connectivity;
@@ -39,9 +38,7 @@ final class ReconfigurationGuard {
             return Optional.of(Rejection.UNHEALTHY_CLUSTER);
         }
         var learners = members.list().stream().filter(MemberInfo::learner).count();
-        return learner && learners >= maxLearners
-                ? Optional.of(Rejection.TOO_MANY_LEARNERS)
-                : Optional.empty();
+        return learner && learners >= maxLearners ? Optional.of(Rejection.TOO_MANY_LEARNERS) : Optional.empty();
     }
 
     Optional<Rejection> refuseRemove(MemberTable members, MemberId id) {
@@ -49,7 +46,9 @@ final class ReconfigurationGuard {
         if (!strict || !votes) {
             return Optional.empty();
         }
-        var rest = voters(members).stream().filter(member -> !member.id().equals(id)).toList();
+        var rest = voters(members).stream()
+                .filter(member -> !member.id().equals(id))
+                .toList();
         if (rest.isEmpty() || started(rest) < Voters.quorum(rest.size())) {
             return Optional.of(Rejection.NOT_ENOUGH_STARTED_MEMBERS);
         }

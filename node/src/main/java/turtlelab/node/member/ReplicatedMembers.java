@@ -30,8 +30,7 @@ public final class ReplicatedMembers implements MemberService {
     /** The number and delay of retries while another change is in progress. */
     private static final int MAX_RETRIES = 15;
 
-    private static final Executor RETRY_DELAY =
-            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+    private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
 
     private final Replica replica;
     private final ReconfigurationGuard guard;
@@ -40,20 +39,16 @@ public final class ReplicatedMembers implements MemberService {
     private final LongAdder promotions = new LongAdder();
 
     /** The dependencies other than the replica. */
-    public record Dependencies(
-            PeerConnectivity connectivity, PromotionForwarder forwarder, TimeSource time) {}
+    public record Dependencies(PeerConnectivity connectivity, PromotionForwarder forwarder, TimeSource time) {}
 
     /**
      * Members of a replica.
      *
      * @param strict whether changes that could cost the quorum are refused
      */
-    public ReplicatedMembers(
-            Replica replica, Dependencies dependencies, boolean strict, int maxLearners) {
+    public ReplicatedMembers(Replica replica, Dependencies dependencies, boolean strict, int maxLearners) {
         this.replica = replica;
-        this.guard =
-                new ReconfigurationGuard(
-                        replica.self(), dependencies.connectivity(), strict, maxLearners);
+        this.guard = new ReconfigurationGuard(replica.self(), dependencies.connectivity(), strict, maxLearners);
         this.forwarder = dependencies.forwarder();
         this.time = dependencies.time();
     }
@@ -98,9 +93,7 @@ public final class ReplicatedMembers implements MemberService {
 
     private CompletableFuture<Response> removeNow(MemberId id) {
         var refusal = guard.refuseRemove(list(), id);
-        return refusal.isPresent()
-                ? refused(refusal.get())
-                : change(new MembershipChange.Remove(id));
+        return refusal.isPresent() ? refused(refusal.get()) : change(new MembershipChange.Remove(id));
     }
 
     @Override
@@ -129,9 +122,7 @@ public final class ReplicatedMembers implements MemberService {
         var leader = leader();
         return leader.isEmpty()
                 ? response(new Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)))
-                : forwarder
-                        .promote(leader.get(), id)
-                        .thenCompose(reply -> afterPromotion(reply, id));
+                : forwarder.promote(leader.get(), id).thenCompose(reply -> afterPromotion(reply, id));
     }
 
     private Response countPromotion(Response promotion) {
@@ -147,8 +138,7 @@ public final class ReplicatedMembers implements MemberService {
     }
 
     /** The leader has applied it; ReadIndex ensures that this member has too. */
-    private CompletableFuture<Response> afterPromotion(
-            PromotionForwarder.Reply reply, MemberId id) {
+    private CompletableFuture<Response> afterPromotion(PromotionForwarder.Reply reply, MemberId id) {
         if (!reply.reached()) {
             return response(new Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT)));
         }
@@ -162,18 +152,14 @@ public final class ReplicatedMembers implements MemberService {
      * A client may request the next change before the leader's Raft core has seen the previous one
      * complete. Retries cover that moment, and run the guards again.
      */
-    private static CompletableFuture<Response> withRetries(
-            Supplier<CompletableFuture<Response>> attempt, int retries) {
+    private static CompletableFuture<Response> withRetries(Supplier<CompletableFuture<Response>> attempt, int retries) {
         return attempt.get()
-                .thenCompose(
-                        response ->
-                                retries > 0 && isChangeInProgress(response)
-                                        ? retryLater(attempt, retries - 1)
-                                        : response(response));
+                .thenCompose(response -> retries > 0 && isChangeInProgress(response)
+                        ? retryLater(attempt, retries - 1)
+                        : response(response));
     }
 
-    private static CompletableFuture<Response> retryLater(
-            Supplier<CompletableFuture<Response>> attempt, int retries) {
+    private static CompletableFuture<Response> retryLater(Supplier<CompletableFuture<Response>> attempt, int retries) {
         var pause = CompletableFuture.runAsync(() -> {}, RETRY_DELAY);
         return pause.thenCompose(_ -> withRetries(attempt, retries));
     }

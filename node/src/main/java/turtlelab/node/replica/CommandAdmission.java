@@ -22,8 +22,7 @@ final class CommandAdmission {
     static final int MAX_ALARMS = 1000;
 
     /** Smaller growth is not tracked, since the number of proposals in flight bounds it. */
-    private static final long SMALL_GROWTH =
-            HeapShares.GROWTH_IN_FLIGHT / ReplicaSettings.MAX_PENDING;
+    private static final long SMALL_GROWTH = HeapShares.GROWTH_IN_FLIGHT / ReplicaSettings.MAX_PENDING;
 
     private final Proposer proposer;
     private final StateView state;
@@ -33,12 +32,8 @@ final class CommandAdmission {
     CommandAdmission(ReplicaSettings settings, Proposer proposer, MaintenanceAccess replica) {
         this.proposer = proposer;
         this.state = replica.view();
-        this.quota =
-                new QuotaMonitor(
-                        settings.self(),
-                        settings.limits(),
-                        replica,
-                        command -> execute(command, ResponseBudget.UNLIMITED));
+        this.quota = new QuotaMonitor(
+                settings.self(), settings.limits(), replica, command -> execute(command, ResponseBudget.UNLIMITED));
     }
 
     /** Timer thread. */
@@ -61,14 +56,11 @@ final class CommandAdmission {
                 : proposeLarge(command, budget, growth.bytes());
     }
 
-    private CompletableFuture<Outcome> proposeLarge(
-            Command command, ResponseBudget budget, long bytes) {
+    private CompletableFuture<Outcome> proposeLarge(Command command, ResponseBudget budget, long bytes) {
         long before = growthInFlight.getAndAdd(bytes);
-        var outcome =
-                before >= HeapShares.GROWTH_IN_FLIGHT
-                        ? CompletableFuture.<Outcome>completedFuture(
-                                new Outcome.NotApplied(RaftRefusal.OVERLOADED))
-                        : proposer.propose(command, budget);
+        var outcome = before >= HeapShares.GROWTH_IN_FLIGHT
+                ? CompletableFuture.<Outcome>completedFuture(new Outcome.NotApplied(RaftRefusal.OVERLOADED))
+                : proposer.propose(command, budget);
         return outcome.whenComplete((_, _) -> growthInFlight.addAndGet(-bytes));
     }
 
@@ -80,15 +72,11 @@ final class CommandAdmission {
         return switch (growth.budget()) {
             case V3 -> Optional.empty(); // the quota's alarm stops these on all members
             case V2 ->
-                    bytes > 2 * HeapShares.GROWTH_IN_FLIGHT
-                            ? Optional.of(Rejection.REQUEST_TOO_LARGE)
-                            : rejectIf(
-                                    state.memory().data().heapBytes() + bytes > HeapShares.V2_DATA,
-                                    Rejection.V2_FULL);
+                bytes > 2 * HeapShares.GROWTH_IN_FLIGHT
+                        ? Optional.of(Rejection.REQUEST_TOO_LARGE)
+                        : rejectIf(state.memory().data().heapBytes() + bytes > HeapShares.V2_DATA, Rejection.V2_FULL);
             case ACCOUNTS ->
-                    rejectIf(
-                            state.memory().accountBytes() + bytes > HeapShares.ACCOUNTS,
-                            Rejection.ACCOUNTS_FULL);
+                rejectIf(state.memory().accountBytes() + bytes > HeapShares.ACCOUNTS, Rejection.ACCOUNTS_FULL);
             case ALARMS -> rejectIf(state.alarms().size() >= MAX_ALARMS, Rejection.TOO_MANY_ALARMS);
         };
     }

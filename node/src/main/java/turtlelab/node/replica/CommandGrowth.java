@@ -38,26 +38,21 @@ record CommandGrowth(Budget budget, long bytes) {
     static CommandGrowth of(Command command, StateView state) {
         return switch (command) {
             case Command.Write(var operation) -> new CommandGrowth(Budget.V3, bytesOf(operation));
-            case Command.WriteInTerm(var operation, _) ->
-                    new CommandGrowth(Budget.V3, bytesOf(operation));
+            case Command.WriteInTerm(var operation, var _) -> new CommandGrowth(Budget.V3, bytesOf(operation));
             case Command.GrantLease _ -> new CommandGrowth(Budget.V3, LeaseStore.LEASE_BYTES);
-            case Command.Authenticated(_, var inner) -> of(inner, state);
+            case Command.Authenticated(var _, var inner) -> of(inner, state);
             case Command.V2(var change) -> new CommandGrowth(Budget.V2, V2Memory.ofCommand(change));
             case Command.ChangeAccounts(var change) -> adds(change) ? ofAccounts(command) : NONE;
-            case Command.V2Auth(var change) ->
-                    adds(change, state.v2Auth()) ? ofAccounts(command) : NONE;
+            case Command.V2Auth(var change) -> adds(change, state.v2Auth()) ? ofAccounts(command) : NONE;
             case Command.RaiseAlarm(var alarm) ->
-                    state.members().find(alarm.member()).isPresent()
-                            ? NONE
-                            : new CommandGrowth(Budget.ALARMS, 1);
+                state.members().find(alarm.member()).isPresent() ? NONE : new CommandGrowth(Budget.ALARMS, 1);
             case Command.Compact _,
                     Command.LogIn _,
                     Command.RevokeLease _,
                     Command.ExpireLeases _,
                     Command.PublishMember _,
                     Command.SetClusterVersion _,
-                    Command.DisarmAlarm _ ->
-                    NONE;
+                    Command.DisarmAlarm _ -> NONE;
         };
     }
 
@@ -83,16 +78,14 @@ record CommandGrowth(Budget budget, long bytes) {
             case AccountChange.AddUser _,
                     AccountChange.AddRole _,
                     AccountChange.GrantRole _,
-                    AccountChange.GrantPermission _ ->
-                    true;
+                    AccountChange.GrantPermission _ -> true;
             case AccountChange.Enable _,
                     AccountChange.Disable _,
                     AccountChange.DeleteUser _,
                     AccountChange.SetPassword _,
                     AccountChange.RevokeRole _,
                     AccountChange.DeleteRole _,
-                    AccountChange.RevokePermission _ ->
-                    false;
+                    AccountChange.RevokePermission _ -> false;
         };
     }
 
@@ -105,8 +98,7 @@ record CommandGrowth(Budget budget, long bytes) {
             case V2AuthCommand.DeleteUser _,
                     V2AuthCommand.DeleteRole _,
                     V2AuthCommand.Enable _,
-                    V2AuthCommand.Disable _ ->
-                    false;
+                    V2AuthCommand.Disable _ -> false;
         };
     }
 }

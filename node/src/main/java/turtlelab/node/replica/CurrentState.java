@@ -151,7 +151,9 @@ final class CurrentState implements StateView {
         @Override
         public long revision() {
             var now = state;
-            return now instanceof LoadingState it ? it.counters().revision() : now.kv().revision();
+            return now instanceof LoadingState it
+                    ? it.counters().revision()
+                    : now.kv().revision();
         }
 
         @Override
@@ -165,7 +167,9 @@ final class CurrentState implements StateView {
         @Override
         public int keys() {
             var now = state;
-            return now instanceof LoadingState it ? it.counters().keys() : now.kv().keys();
+            return now instanceof LoadingState it
+                    ? it.counters().keys()
+                    : now.kv().keys();
         }
 
         @Override
@@ -176,7 +180,9 @@ final class CurrentState implements StateView {
         @Override
         public KvCounters counters() {
             var now = state;
-            return now instanceof LoadingState it ? it.counters().kv() : now.kv().counters();
+            return now instanceof LoadingState it
+                    ? it.counters().kv()
+                    : now.kv().counters();
         }
 
         @Override

@@ -63,40 +63,37 @@ final class LeaderTracker {
     }
 
     /** Null while no leader is known. */
-    @Nullable Consensus consensusWithLeader() {
+    @Nullable
+    Consensus consensusWithLeader() {
         return leader().isNone() ? null : consensus;
     }
 
     /** Null until the engine is connected. */
-    @Nullable Consensus consensus() {
+    @Nullable
+    Consensus consensus() {
         return consensus;
     }
 
     /** Transfers leadership; completes with empty on success. */
-    CompletableFuture<Optional<RaftRefusal>> transfer(
-            MemberId to, CompletionExecutor completions, Duration timeout) {
+    CompletableFuture<Optional<RaftRefusal>> transfer(MemberId to, CompletionExecutor completions, Duration timeout) {
         var engine = consensus;
         if (engine == null) {
             return CompletableFuture.completedFuture(Optional.of(RaftRefusal.NOT_LEADER));
         }
         var future = new CompletableFuture<Optional<RaftRefusal>>();
-        engine.transferLeadership(
-                to,
-                new Consensus.TransferCallback() {
-                    @Override
-                    public void transferred() {
-                        completions.execute(() -> future.complete(Optional.empty()));
-                    }
+        engine.transferLeadership(to, new Consensus.TransferCallback() {
+            @Override
+            public void transferred() {
+                completions.execute(() -> future.complete(Optional.empty()));
+            }
 
-                    @Override
-                    public void refused(RaftRefusal refusal) {
-                        completions.execute(() -> future.complete(Optional.of(refusal)));
-                    }
-                });
+            @Override
+            public void refused(RaftRefusal refusal) {
+                completions.execute(() -> future.complete(Optional.of(refusal)));
+            }
+        });
         return future.completeOnTimeout(
-                Optional.of(RaftRefusal.TRANSFER_TIMED_OUT),
-                timeout.toMillis(),
-                TimeUnit.MILLISECONDS);
+                Optional.of(RaftRefusal.TRANSFER_TIMED_OUT), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Runs something on the apply thread; false without an engine, or when that refuses. */

@@ -55,16 +55,15 @@ record LoadingState(
 
     static LoadingState after(ReplicatedState old) {
         var kv = old.kv();
-        var counters =
-                new Counters(
-                        kv.revision(),
-                        kv.compactedRevision(),
-                        kv.keys(),
-                        kv.counters(),
-                        old.leases().count(),
-                        old.leases().counts(),
-                        old.v2().index(),
-                        old.v2().counts());
+        var counters = new Counters(
+                kv.revision(),
+                kv.compactedRevision(),
+                kv.keys(),
+                kv.counters(),
+                old.leases().count(),
+                old.leases().counts(),
+                old.v2().index(),
+                old.v2().counts());
         return new LoadingState(
                 counters,
                 old.accounts(),

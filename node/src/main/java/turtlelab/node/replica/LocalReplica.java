@@ -77,24 +77,20 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     private volatile Consumer<Command.LogIn> logins = _ -> {};
 
-    private LocalReplica(ReplicaSettings settings, Storage storage, WorkerFactory workers)
-            throws IOException {
+    private LocalReplica(ReplicaSettings settings, Storage storage, WorkerFactory workers) throws IOException {
         var time = settings.time();
         this.settings = settings;
         this.commits = new CommitScheduler(storage, workers, time, settings.fatal());
         this.completions = new CompletionExecutor(workers);
-        this.limits =
-                new KvStore.Limits(
-                        this::writePart, ReplicaSettings.MAX_RESPONSE_BYTES, new DirectMemory());
+        this.limits = new KvStore.Limits(this::writePart, ReplicaSettings.MAX_RESPONSE_BYTES, new DirectMemory());
         this.recovered = SnapshotConversions.appliedState(storage.metadata());
         this.applied = recovered;
         this.state = new CurrentState(load(storage));
         this.applyMetrics = new ApplyMetrics(time);
         this.leaderTracker = new LeaderTracker(time.ofCluster());
         this.tracker = new ProposalTracker(settings.self(), leaderTracker, completions);
-        this.reads =
-                new ReadIndexBatcher(
-                        leaderTracker, completions, settings.requestTimeout().toNanos());
+        this.reads = new ReadIndexBatcher(
+                leaderTracker, completions, settings.requestTimeout().toNanos());
         this.proposer = new Proposer(settings, tracker, state);
         var access = new ReplicaMaintenanceAccess(this, commits, state, leaderTracker);
         this.maintenance = new StoreMaintenance(access, workers, time);
@@ -118,8 +114,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     /** The same with a custom factory for the background workers. */
-    public static LocalReplica open(
-            ReplicaSettings settings, Storage storage, WorkerFactory workers) throws IOException {
+    public static LocalReplica open(ReplicaSettings settings, Storage storage, WorkerFactory workers)
+            throws IOException {
         return new LocalReplica(settings, storage, workers);
     }
 
@@ -209,9 +205,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     @Override
     public RaftStatus status() {
         var engine = leaderTracker.consensus();
-        return engine == null
-                ? SnapshotConversions.notStarted(settings.self(), recovered)
-                : engine.status();
+        return engine == null ? SnapshotConversions.notStarted(settings.self(), recovered) : engine.status();
     }
 
     @Override
@@ -254,8 +248,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         var command = proposal.command();
         var result = applyMetrics.timed(() -> state.get().apply(command, entry.term(), budget));
         v2Events.add(result);
-        if (command instanceof Command.DisarmAlarm
-                && result instanceof ApplyResult.Alarmed(var alarms)) {
+        if (command instanceof Command.DisarmAlarm && result instanceof ApplyResult.Alarmed(var alarms)) {
             // As etcd does. A lab's incident timeline reads this line.
             alarms.forEach(it -> LOG.info("alarm disarmed: {} of {}", it.alarm(), it.member()));
         }
@@ -263,8 +256,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
             logins.accept(login);
         }
         maintenance.checkpoint(command, entry.index()).ifPresent(batch::add);
-        if (tracker.applied(proposal.id())
-                instanceof PendingProposal.Body.OfCommand(_, _, var future)) {
+        if (tracker.applied(proposal.id()) instanceof PendingProposal.Body.OfCommand(var _, var _, var future)) {
             var outcome = new Outcome.Applied(result, entry.index(), entry.term());
             batch.add(() -> future.complete(outcome));
         }
@@ -275,9 +267,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         applied = new AppliedState(entry.position(), after);
         if (change.refusal().isEmpty()) {
             state.get().setMembers(SnapshotConversions.members(after));
-            state.get()
-                    .countMembershipChange(
-                            change.change() instanceof MembershipChange.Remove ? 2 : 1);
+            state.get().countMembershipChange(change.change() instanceof MembershipChange.Remove ? 2 : 1);
         }
         tracker.changed(change, after).ifPresent(batch::add);
     }
@@ -304,8 +294,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     @Override
     public RaftSnapshotReader capture() {
-        return SnapshotConversions.reader(
-                new RaftSnapshotMeta(applied.position(), applied.membership()), snapshot());
+        return SnapshotConversions.reader(new RaftSnapshotMeta(applied.position(), applied.membership()), snapshot());
     }
 
     StateSnapshotReader snapshot() {
@@ -315,8 +304,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     @Override
     public RaftSnapshotWriter receive(RaftSnapshotMeta mark) throws IOException {
-        return SnapshotConversions.writer(
-                mark, commits.storage(), applyMetrics.receiver(this::install));
+        return SnapshotConversions.writer(mark, commits.storage(), applyMetrics.receiver(this::install));
     }
 
     @Override
@@ -373,11 +361,10 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     /** Apply thread, while nothing is applied. */
     private void install(RaftSnapshotMeta mark, Storage next) {
         applied = new AppliedState(mark.position(), mark.membership());
-        state.replace(
-                () -> {
-                    commits.replace(next);
-                    return load(next);
-                });
+        state.replace(() -> {
+            commits.replace(next);
+            return load(next);
+        });
         v2Events.replaced();
         reads.appliedUpTo(applied.index());
     }

@@ -34,8 +34,7 @@ final class PendingProposal {
         int size();
 
         /** A state machine command, with the memory budget for its response. */
-        record OfCommand(Bytes encoded, ResponseBudget budget, CompletableFuture<Outcome> future)
-                implements Body {
+        record OfCommand(Bytes encoded, ResponseBudget budget, CompletableFuture<Outcome> future) implements Body {
             @Override
             public int size() {
                 return encoded.length();
@@ -46,11 +45,7 @@ final class PendingProposal {
          * A membership change with its ID as context. Valid only in the given term, unless that is
          * 0.
          */
-        record OfChange(
-                MembershipChange change,
-                Bytes context,
-                long term,
-                CompletableFuture<Outcome.Change> future)
+        record OfChange(MembershipChange change, Bytes context, long term, CompletableFuture<Outcome.Change> future)
                 implements Body {
             @Override
             public int size() {
@@ -90,9 +85,9 @@ final class PendingProposal {
             return;
         }
         switch (body) {
-            case Body.OfCommand(var encoded, _, _) -> consensus.propose(encoded, refused);
-            case Body.OfChange(var change, var context, var term, _) ->
-                    consensus.propose(change, context, term, refused);
+            case Body.OfCommand(var encoded, var _, var _) -> consensus.propose(encoded, refused);
+            case Body.OfChange(var change, var context, var term, var _) ->
+                consensus.propose(change, context, term, refused);
         }
     }
 
@@ -110,18 +105,16 @@ final class PendingProposal {
 
     void notApplied(RaftRefusal refusal) {
         switch (body) {
-            case Body.OfCommand(_, _, var future) ->
-                    future.complete(new Outcome.NotApplied(refusal));
-            case Body.OfChange(_, _, _, var future) ->
-                    future.complete(new Outcome.Change.NotApplied(refusal));
+            case Body.OfCommand(var _, var _, var future) -> future.complete(new Outcome.NotApplied(refusal));
+            case Body.OfChange(var _, var _, var _, var future) ->
+                future.complete(new Outcome.Change.NotApplied(refusal));
         }
     }
 
     void unknown(Outcome.Reason reason) {
         switch (body) {
-            case Body.OfCommand(_, _, var future) -> future.complete(new Outcome.Unknown(reason));
-            case Body.OfChange(_, _, _, var future) ->
-                    future.complete(new Outcome.Change.Unknown(reason));
+            case Body.OfCommand(var _, var _, var future) -> future.complete(new Outcome.Unknown(reason));
+            case Body.OfChange(var _, var _, var _, var future) -> future.complete(new Outcome.Change.Unknown(reason));
         }
     }
 }

@@ -56,9 +56,7 @@ final class ProposalTracker {
     /** Removes an applied proposal. Returns its body if a local caller still waits for it. */
     PendingProposal.@Nullable Body applied(ProposalId id) {
         var proposal = id.origin().equals(self) ? remove(id.sequence()) : null;
-        return proposal == null || proposal.finish() == PendingProposal.Stage.COMPLETED
-                ? null
-                : proposal.body();
+        return proposal == null || proposal.finish() == PendingProposal.Stage.COMPLETED ? null : proposal.body();
     }
 
     /** The memory budget for a proposal's response, if a local caller waits for it. */
@@ -74,28 +72,25 @@ final class ProposalTracker {
      */
     Optional<Runnable> changed(AppliedChange change, Membership after) {
         var id = ProposalId.ofContext(change.context()).orElse(null);
-        if (id == null
-                || !(applied(id) instanceof PendingProposal.Body.OfChange(_, _, _, var future))) {
+        if (id == null || !(applied(id) instanceof PendingProposal.Body.OfChange(var _, var _, var _, var future))) {
             return Optional.empty();
         }
-        Outcome.Change outcome =
-                change.refusal().isPresent()
-                        ? new Outcome.Change.Rejected(change.refusal().get())
-                        : new Outcome.Change.Changed(after);
+        Outcome.Change outcome = change.refusal().isPresent()
+                ? new Outcome.Change.Rejected(change.refusal().get())
+                : new Outcome.Change.Changed(after);
         return Optional.of(() -> future.complete(outcome));
     }
 
     /** Proposes the waiting proposals and expires the overdue ones. Timer thread. */
     void tick() {
         var now = leaderTracker.time().nanos();
-        pending.forEach(
-                (sequence, proposal) -> {
-                    if (now - proposal.deadline() >= 0) {
-                        expire(sequence, proposal);
-                    } else {
-                        tryPropose(sequence, proposal);
-                    }
-                });
+        pending.forEach((sequence, proposal) -> {
+            if (now - proposal.deadline() >= 0) {
+                expire(sequence, proposal);
+            } else {
+                tryPropose(sequence, proposal);
+            }
+        });
     }
 
     /** Rejects new proposals and fails the pending ones. */
@@ -119,8 +114,7 @@ final class ProposalTracker {
     private void tryPropose(long sequence, PendingProposal proposal) {
         var consensus = leaderTracker.consensusWithLeader();
         if (consensus != null) {
-            proposal.propose(
-                    consensus, leaderTracker.time().nanos(), refusal -> refused(sequence, refusal));
+            proposal.propose(consensus, leaderTracker.time().nanos(), refusal -> refused(sequence, refusal));
         }
     }
 
@@ -131,8 +125,7 @@ final class ProposalTracker {
         }
         if (refusal == RaftRefusal.NO_LEADER) {
             proposal.refused();
-        } else if (remove(sequence) != null
-                && proposal.finish() != PendingProposal.Stage.COMPLETED) {
+        } else if (remove(sequence) != null && proposal.finish() != PendingProposal.Stage.COMPLETED) {
             failed.increment();
             completions.execute(() -> proposal.notApplied(refusal));
         }
@@ -149,10 +142,9 @@ final class ProposalTracker {
                 completions.execute(() -> proposal.notApplied(refusal));
             }
             case PROPOSED -> {
-                var reason =
-                        leaderTracker.lostSince(proposal.proposedAt())
-                                ? Outcome.Reason.LEADER_LOST
-                                : Outcome.Reason.TIMED_OUT;
+                var reason = leaderTracker.lostSince(proposal.proposedAt())
+                        ? Outcome.Reason.LEADER_LOST
+                        : Outcome.Reason.TIMED_OUT;
                 completions.execute(() -> proposal.unknown(reason));
             }
             case COMPLETED -> {}
@@ -163,9 +155,7 @@ final class ProposalTracker {
         var size = proposal.body().size();
         var pendingNow = count.incrementAndGet();
         var bytesNow = bytes.addAndGet(size);
-        var fits =
-                pendingNow <= ReplicaSettings.MAX_PENDING
-                        && bytesNow <= ReplicaSettings.MAX_PENDING_BYTES;
+        var fits = pendingNow <= ReplicaSettings.MAX_PENDING && bytesNow <= ReplicaSettings.MAX_PENDING_BYTES;
         if (!fits) {
             release(proposal);
         }
@@ -188,20 +178,16 @@ final class ProposalTracker {
         try {
             return CommandCodec.decode(entry.data());
         } catch (MalformedCommandException e) {
-            throw new IllegalStateException(
-                    "entry " + entry.index() + " of the log is not a command known here", e);
+            throw new IllegalStateException("entry " + entry.index() + " of the log is not a command known here", e);
         }
     }
 
     /** Why a command is invalid in any state, and so is not proposed. */
     static Optional<Rejection> validate(Command command) {
         return switch (command) {
-            case Command.Write(var operation) ->
-                    OperationValidator.rejection(operation, Integer.MAX_VALUE);
+            case Command.Write(var operation) -> OperationValidator.rejection(operation, Integer.MAX_VALUE);
             case Command.Authenticated(var auth, var inner) ->
-                    auth.method() == AuthInfo.Method.BAD_TOKEN
-                            ? Optional.of(Rejection.INVALID_TOKEN)
-                            : validate(inner);
+                auth.method() == AuthInfo.Method.BAD_TOKEN ? Optional.of(Rejection.INVALID_TOKEN) : validate(inner);
             default -> Optional.empty();
         };
     }

@@ -56,8 +56,7 @@ final class ReadIndexBatcher {
         }
     }
 
-    ReadIndexBatcher(
-            LeaderTracker leaderTracker, CompletionExecutor completions, long timeoutNanos) {
+    ReadIndexBatcher(LeaderTracker leaderTracker, CompletionExecutor completions, long timeoutNanos) {
         this.leaderTracker = leaderTracker;
         this.completions = completions;
         this.timeoutNanos = timeoutNanos;
@@ -107,9 +106,7 @@ final class ReadIndexBatcher {
         var done = new ArrayList<Reader>();
         synchronized (this) {
             applied = index;
-            for (var first = confirmed.peek();
-                    first != null && first.index <= index;
-                    first = confirmed.peek()) {
+            for (var first = confirmed.peek(); first != null && first.index <= index; first = confirmed.peek()) {
                 done.addAll(first.readers);
                 confirmed.remove();
             }
@@ -181,21 +178,20 @@ final class ReadIndexBatcher {
             inFlight = round;
             queued = new ArrayList<>();
         }
-        consensus.readIndex(
-                new Consensus.ReadCallback() {
-                    @Override
-                    public void confirmed(long index) {
-                        if (end(round)) {
-                            confirm(round.readers, index);
-                        }
-                        startRound();
-                    }
+        consensus.readIndex(new Consensus.ReadCallback() {
+            @Override
+            public void confirmed(long index) {
+                if (end(round)) {
+                    confirm(round.readers, index);
+                }
+                startRound();
+            }
 
-                    @Override
-                    public void refused(RaftRefusal refusal) {
-                        refuse(round, refusal);
-                    }
-                });
+            @Override
+            public void refused(RaftRefusal refusal) {
+                refuse(round, refusal);
+            }
+        });
     }
 
     private synchronized boolean end(Round round) {

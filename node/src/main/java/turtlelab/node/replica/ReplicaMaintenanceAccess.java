@@ -8,10 +8,7 @@ import turtlelab.node.storage.Storage;
 
 /** An adapter that gives maintenance tasks access to a replica's internals. */
 record ReplicaMaintenanceAccess(
-        LocalReplica replica,
-        CommitScheduler commits,
-        CurrentState current,
-        LeaderTracker leaderTracker)
+        LocalReplica replica, CommitScheduler commits, CurrentState current, LeaderTracker leaderTracker)
         implements MaintenanceAccess {
     @Override
     public ReplicatedState state() {

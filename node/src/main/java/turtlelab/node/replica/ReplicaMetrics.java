@@ -28,8 +28,7 @@ public record ReplicaMetrics(
      * @param installing whether a leader's snapshot is being installed
      * @param snapshots metrics of sent and received snapshots
      */
-    public record Applying(
-            long completed, long slow, boolean installing, SnapshotTimings snapshots) {}
+    public record Applying(long completed, long slow, boolean installing, SnapshotTimings snapshots) {}
 
     /**
      * Unsuccessful ReadIndex requests.

@@ -42,8 +42,7 @@ public record ReplicaSettings(
     /** The bytes of keys and values that one response may hold. */
     static final long MAX_RESPONSE_BYTES = HeapShares.MAX_RESPONSE;
 
-    private static final KeyMemory MAX_KEY_MEMORY =
-            new KeyMemory(HeapShares.DATA, HeapShares.OFF_HEAP_KEYS);
+    private static final KeyMemory MAX_KEY_MEMORY = new KeyMemory(HeapShares.DATA, HeapShares.OFF_HEAP_KEYS);
 
     /** With etcd's default for the size of a command. */
     public ReplicaSettings(

@@ -44,8 +44,7 @@ final class SnapshotConversions {
     static AppliedState appliedState(SnapshotMetadata mark) throws IOException {
         try {
             return new AppliedState(
-                    new LogPosition(mark.index(), mark.term()),
-                    MembershipCodec.decode(mark.membership()));
+                    new LogPosition(mark.index(), mark.term()), MembershipCodec.decode(mark.membership()));
         } catch (MalformedCommandException e) {
             throw new IOException("cannot decode the membership in the state file", e);
         }
@@ -53,10 +52,7 @@ final class SnapshotConversions {
 
     static List<MemberRecords.RaftMember> members(Membership membership) {
         return membership.peers().stream()
-                .map(
-                        peer ->
-                                new MemberRecords.RaftMember(
-                                        peer.id(), peer.peerUrls(), peer.learner()))
+                .map(peer -> new MemberRecords.RaftMember(peer.id(), peer.peerUrls(), peer.learner()))
                 .toList();
     }
 
@@ -97,11 +93,8 @@ final class SnapshotConversions {
     /** The installer of a received snapshot, and the metrics that time it. */
     record Receiver(Installer installer, SnapshotTimings metrics, TimeSource time) {}
 
-    static RaftSnapshotWriter writer(RaftSnapshotMeta mark, Storage old, Receiver receiver)
-            throws IOException {
-        var snapshot =
-                StateSnapshotWriter.replacing(
-                        old, mark(new AppliedState(mark.position(), mark.membership())));
+    static RaftSnapshotWriter writer(RaftSnapshotMeta mark, Storage old, Receiver receiver) throws IOException {
+        var snapshot = StateSnapshotWriter.replacing(old, mark(new AppliedState(mark.position(), mark.membership())));
         var time = receiver.time();
         var metrics = receiver.metrics();
         long from = time.nanos();

@@ -30,8 +30,7 @@ record BoltSnapshot(BoltFile file, boolean isBare) implements SnapshotContent {
         if (isBare) {
             warnings.add(MAY_LAG.formatted(content.appliedIndex()));
         }
-        return new SnapshotSummary(
-                count.sum.getValue(), content.newestEntry(), count.entries, file.size(), warnings);
+        return new SnapshotSummary(count.sum.getValue(), content.newestEntry(), count.entries, file.size(), warnings);
     }
 
     @Override
@@ -54,8 +53,7 @@ record BoltSnapshot(BoltFile file, boolean isBare) implements SnapshotContent {
 
     private void checkUnchanged() throws IOException {
         if (file.hasChanged()) {
-            throw new IOException(
-                    "it changed while it was read: stop its etcd, or use `etcdctl snapshot save`");
+            throw new IOException("it changed while it was read: stop its etcd, or use `etcdctl snapshot save`");
         }
     }
 

@@ -34,9 +34,8 @@ public enum ChecksumPolicy {
         if (this == IGNORED || !snapshotBytes.hasChecksum()) {
             return reader.read();
         }
-        var mismatch =
-                CompletableFuture.supplyAsync(
-                        () -> mismatch(snapshotBytes), Thread.ofPlatform().name("checksum")::start);
+        var mismatch = CompletableFuture.supplyAsync(
+                () -> mismatch(snapshotBytes), Thread.ofPlatform().name("checksum")::start);
         T found;
         try {
             found = reader.read();
@@ -65,8 +64,7 @@ public enum ChecksumPolicy {
         var got = digest.digest();
         if (!MessageDigest.isEqual(expected, got)) {
             throw new SnapshotFile.InvalidSnapshotException(
-                    "expected sha256 %s, got %s"
-                            .formatted(formatLikeGo(expected), formatLikeGo(got)));
+                    "expected sha256 %s, got %s".formatted(formatLikeGo(expected), formatLikeGo(got)));
         }
     }
 

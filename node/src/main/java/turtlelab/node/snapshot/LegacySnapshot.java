@@ -19,22 +19,17 @@ record LegacySnapshot(SnapshotBytes snapshotBytes) implements SnapshotContent {
         var count = new CountingSink();
         read(count);
         return new SnapshotSummary(
-                count.sum.getValue(),
-                count.revision,
-                count.entries,
-                snapshotBytes.contentBytes(),
-                List.of());
+                count.sum.getValue(), count.revision, count.entries, snapshotBytes.contentBytes(), List.of());
     }
 
     @Override
     public void read(StateSnapshotSink sink) throws IOException {
         var decoder = new StateSnapshotFormat.Decoder(sink);
-        snapshotBytes.forEachChunk(
-                chunk -> {
-                    if (!decoder.ended()) {
-                        decoder.write(chunk);
-                    }
-                });
+        snapshotBytes.forEachChunk(chunk -> {
+            if (!decoder.ended()) {
+                decoder.write(chunk);
+            }
+        });
         if (!decoder.ended()) {
             throw new IOException("the state snapshot is damaged: it is incomplete");
         }

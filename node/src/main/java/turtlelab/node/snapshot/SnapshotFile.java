@@ -23,8 +23,7 @@ public final class SnapshotFile implements Closeable {
     private final SnapshotContent content;
     private final SnapshotSummary summary;
 
-    private SnapshotFile(Path path, FileChannel channel, SnapshotContent content)
-            throws IOException {
+    private SnapshotFile(Path path, FileChannel channel, SnapshotContent content) throws IOException {
         this.path = path;
         this.channel = channel;
         this.content = content;
@@ -51,8 +50,7 @@ public final class SnapshotFile implements Closeable {
             var snapshotBytes = new SnapshotBytes(channel, channel.size());
             var isLegacy = isLegacy(snapshotBytes.bytes(0, FileTypeDetector.HEADER_BYTES));
             return checksum.checkDuring(
-                    snapshotBytes,
-                    () -> new SnapshotFile(path, channel, content(snapshotBytes, isLegacy)));
+                    snapshotBytes, () -> new SnapshotFile(path, channel, content(snapshotBytes, isLegacy)));
         } catch (IOException e) {
             channel.close();
             throw invalid(path, e);
@@ -88,10 +86,9 @@ public final class SnapshotFile implements Closeable {
 
     private static FileChannel channel(Path path) throws IOException {
         if (Files.isDirectory(path)) {
-            throw new InvalidSnapshotException(
-                    path
-                            + " is a folder: name a snapshot, the member/snap/db of a stopped"
-                            + " etcd, or the data dir of a stopped turtled");
+            throw new InvalidSnapshotException(path
+                    + " is a folder: name a snapshot, the member/snap/db of a stopped"
+                    + " etcd, or the data dir of a stopped turtled");
         }
         try {
             return FileChannel.open(path);
@@ -110,12 +107,10 @@ public final class SnapshotFile implements Closeable {
         return StateSnapshotFormat.beginsWith(header);
     }
 
-    private static SnapshotContent content(SnapshotBytes snapshotBytes, boolean isLegacy)
-            throws IOException {
+    private static SnapshotContent content(SnapshotBytes snapshotBytes, boolean isLegacy) throws IOException {
         return isLegacy
                 ? new LegacySnapshot(snapshotBytes)
-                : new BoltSnapshot(
-                        BoltFile.open(snapshotBytes.channel()), !snapshotBytes.hasChecksum());
+                : new BoltSnapshot(BoltFile.open(snapshotBytes.channel()), !snapshotBytes.hasChecksum());
     }
 
     private static InvalidSnapshotException invalid(Path path, IOException cause) {

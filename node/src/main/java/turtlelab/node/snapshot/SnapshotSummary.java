@@ -10,5 +10,4 @@ import java.util.List;
  * @param bytes without the checksum
  * @param warnings to show on restore
  */
-public record SnapshotSummary(
-        long hash, long revision, long entries, long bytes, List<String> warnings) {}
+public record SnapshotSummary(long hash, long revision, long entries, long bytes, List<String> warnings) {}

@@ -19,15 +19,16 @@ public final class HeapEstimate {
     public static long ofLeasesAndV2(Storage storage) {
         long leases = storage.table(LeaseStore.TABLE).count();
         long bytes = leases * LeaseStore.LEASE_BYTES;
-        for (var nodes = storage.table(ReplicatedState.V2_NODES).from(Bytes.EMPTY);
-                nodes.next(); ) {
+        for (var nodes = storage.table(ReplicatedState.V2_NODES).from(Bytes.EMPTY); nodes.next(); ) {
             bytes += V2Memory.ofNode(nodes.key().utf8(), "") + nodes.value().length();
         }
         var versions = storage.table(KvTables.REVISIONS).from(Bytes.EMPTY);
         while (leases > 0 && versions.next()) {
             var version = KvTables.Version.of(versions.key(), versions.value()).keyValue();
             if (version.lease() != 0) {
-                bytes += INDEX_BYTES + LeaseStore.ATTACHMENT_BYTES + 2L * version.key().length();
+                bytes += INDEX_BYTES
+                        + LeaseStore.ATTACHMENT_BYTES
+                        + 2L * version.key().length();
             }
         }
         return bytes;

@@ -93,11 +93,7 @@ public final class MemberRecords {
     private MemberTable.MemberInfo info(RaftMember member) {
         var attributes = published.getOrDefault(member.id(), Attributes.NONE);
         return new MemberTable.MemberInfo(
-                member.id(),
-                attributes.name,
-                member.peerUrls(),
-                attributes.clientUrls,
-                member.learner());
+                member.id(), attributes.name, member.peerUrls(), attributes.clientUrls, member.learner());
     }
 
     private static Bytes key(MemberId id) {
@@ -108,7 +104,8 @@ public final class MemberRecords {
         var texts = new ArrayList<Bytes>();
         texts.add(Bytes.utf8(attributes.name));
         attributes.clientUrls.forEach(url -> texts.add(Bytes.utf8(url)));
-        var size = texts.stream().mapToInt(text -> Integer.BYTES + text.length()).sum();
+        var size =
+                texts.stream().mapToInt(text -> Integer.BYTES + text.length()).sum();
         var buffer = ByteBuffer.allocate(size);
         texts.forEach(text -> buffer.putInt(text.length()).put(text.raw()));
         return Bytes.wrap(buffer.array());

@@ -26,11 +26,7 @@ public record MemberTable(SortedMap<MemberId, MemberInfo> members) {
      * started has an empty name and no client URLs.
      */
     public record MemberInfo(
-            MemberId id,
-            String name,
-            List<String> peerUrls,
-            List<String> clientUrls,
-            boolean learner) {
+            MemberId id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
         public boolean started() {
             return !name.isEmpty();
         }

@@ -92,27 +92,18 @@ public final class ReplicatedState implements StateView {
      *     waits for it
      */
     public ApplyResult apply(Command command, long term, ResponseBudget budget) {
-        var authInfo =
-                command instanceof Command.Authenticated inner
-                        ? inner.authInfo()
-                        : AuthInfo.ANONYMOUS;
+        var authInfo = command instanceof Command.Authenticated inner ? inner.authInfo() : AuthInfo.ANONYMOUS;
         var forbidden =
-                authorizer()
-                        .rejection(authInfo, RequiredPermission.of(command))
-                        .or(() -> alarms.rejection(command));
-        return forbidden.isPresent()
-                ? new ApplyResult.Refused(forbidden.get())
-                : execute(command, term, budget);
+                authorizer().rejection(authInfo, RequiredPermission.of(command)).or(() -> alarms.rejection(command));
+        return forbidden.isPresent() ? new ApplyResult.Refused(forbidden.get()) : execute(command, term, budget);
     }
 
     private ApplyResult execute(Command command, long term, ResponseBudget budget) {
         return switch (command) {
             case Command.Write(var operation) -> write(operation, budget);
             case Command.WriteInTerm(var operation, var decidedIn) ->
-                    decidedIn == term
-                            ? write(operation, budget)
-                            : new ApplyResult.Refused(Rejection.NOT_LEADER);
-            case Command.Authenticated(_, var inner) -> execute(inner, term, budget);
+                decidedIn == term ? write(operation, budget) : new ApplyResult.Refused(Rejection.NOT_LEADER);
+            case Command.Authenticated(var _, var inner) -> execute(inner, term, budget);
             case Command.ChangeAccounts(var change) -> result(accounts.apply(change));
             case Command.LogIn _ -> new ApplyResult.Done();
             case Command.Compact(var revision) -> result(kv.compact(revision));
@@ -146,7 +137,7 @@ public final class ReplicatedState implements StateView {
                 yield new ApplyResult.Alarmed(List.of(alarm));
             }
             case Command.DisarmAlarm(var alarm) ->
-                    new ApplyResult.Alarmed(alarms.disarm(alarm) ? List.of(alarm) : List.of());
+                new ApplyResult.Alarmed(alarms.disarm(alarm) ? List.of(alarm) : List.of());
         };
     }
 
@@ -192,11 +183,7 @@ public final class ReplicatedState implements StateView {
     /** A hash checkpoint after the last applied entry. Apply thread. */
     public HashCheckpoint checkpoint(long index) {
         return new HashCheckpoint(
-                index,
-                kv.revision(),
-                kv.compacted(),
-                leases.checksum() + accounts.checksum(),
-                v2.view());
+                index, kv.revision(), kv.compacted(), leases.checksum() + accounts.checksum(), v2.view());
     }
 
     /** A checksum of everything that is published at one moment. Any thread, slow. */
@@ -280,9 +267,7 @@ public final class ReplicatedState implements StateView {
     }
 
     private static ApplyResult result(Optional<Rejection> rejection) {
-        return rejection.isPresent()
-                ? new ApplyResult.Refused(rejection.get())
-                : new ApplyResult.Done();
+        return rejection.isPresent() ? new ApplyResult.Refused(rejection.get()) : new ApplyResult.Done();
     }
 
     private Published capture(long appliedIndex) {

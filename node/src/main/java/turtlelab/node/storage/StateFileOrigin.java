@@ -25,7 +25,6 @@ public record StateFileOrigin(ClusterId cluster, MemberId member, long snapshotI
 
     static StateFileOrigin decoded(Bytes encoded) {
         var buffer = encoded.asByteBuffer();
-        return new StateFileOrigin(
-                new ClusterId(buffer.getLong()), new MemberId(buffer.getLong()), buffer.getLong());
+        return new StateFileOrigin(new ClusterId(buffer.getLong()), new MemberId(buffer.getLong()), buffer.getLong());
     }
 }

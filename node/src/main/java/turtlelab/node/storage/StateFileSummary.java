@@ -15,8 +15,7 @@ import turtlelab.node.storage.files.StateFolder;
  */
 public record StateFileSummary(SnapshotMetadata metadata, Optional<StateFileOrigin> origin) {
 
-    private static final StateFileSummary EMPTY =
-            new StateFileSummary(SnapshotMetadata.ORIGIN, Optional.empty());
+    private static final StateFileSummary EMPTY = new StateFileSummary(SnapshotMetadata.ORIGIN, Optional.empty());
 
     /**
      * Verifies a file without changing or creating it.

@@ -29,8 +29,7 @@ public final class StateSnapshotFormat {
     /** Whether these bytes are the start of a state snapshot. */
     public static boolean beginsWith(Bytes prefix) {
         var end = FRAME_HEADER + MAGIC.length;
-        return prefix.length() >= end
-                && Arrays.equals(prefix.raw(), FRAME_HEADER, end, MAGIC, 0, MAGIC.length);
+        return prefix.length() >= end && Arrays.equals(prefix.raw(), FRAME_HEADER, end, MAGIC, 0, MAGIC.length);
     }
 
     /** A frame encoder whose output is drained in chunks of any size. */
@@ -106,9 +105,7 @@ public final class StateSnapshotFormat {
             var from = 0;
             while (last != END && size - from >= FRAME_HEADER) {
                 var length = ByteBuffer.wrap(buffer).getInt(from + 1);
-                require(
-                        length >= 0 && length <= MAX_FRAME_BYTES,
-                        "a frame of " + length + " bytes");
+                require(length >= 0 && length <= MAX_FRAME_BYTES, "a frame of " + length + " bytes");
                 if (size - from < FRAME_HEADER + length) {
                     break;
                 }

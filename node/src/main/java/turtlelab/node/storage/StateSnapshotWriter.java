@@ -21,8 +21,7 @@ public final class StateSnapshotWriter implements AutoCloseable {
     private boolean sealed;
     private boolean installed;
 
-    private StateSnapshotWriter(@Nullable StorageLocation target, SnapshotMetadata expected)
-            throws IOException {
+    private StateSnapshotWriter(@Nullable StorageLocation target, SnapshotMetadata expected) throws IOException {
         this.target = target;
         this.expected = expected;
         this.temporary = target == null ? null : target.incoming();
@@ -31,12 +30,9 @@ public final class StateSnapshotWriter implements AutoCloseable {
     }
 
     /** Prepares to replace a storage by a snapshot with the given metadata. */
-    public static StateSnapshotWriter replacing(Storage old, SnapshotMetadata expected)
-            throws IOException {
+    public static StateSnapshotWriter replacing(Storage old, SnapshotMetadata expected) throws IOException {
         var writer = new StateSnapshotWriter(old.location(), expected);
-        old.provenance()
-                .map(it -> it.withSnapshot(expected.index()))
-                .ifPresent(writer.incoming::setProvenance);
+        old.provenance().map(it -> it.withSnapshot(expected.index())).ifPresent(writer.incoming::setProvenance);
         return writer;
     }
 

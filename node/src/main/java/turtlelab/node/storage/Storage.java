@@ -256,8 +256,7 @@ public final class Storage implements AutoCloseable {
             return new Size(0, 0);
         }
         var allocated = files.size();
-        return new Size(
-                allocated, allocated * files.getFillRate() / 100 * files.getChunksFillRate() / 100);
+        return new Size(allocated, allocated * files.getFillRate() / 100 * files.getChunksFillRate() / 100);
     }
 
     /** Bytes of the file, and those of them that hold live data. */
@@ -282,8 +281,7 @@ public final class Storage implements AutoCloseable {
      */
     public StateSnapshotReader snapshot(SnapshotMetadata metadata) {
         commit(metadata);
-        return new StateSnapshotReader(
-                pin()::close, metadata, StateSnapshotReader.contents(this, store));
+        return new StateSnapshotReader(pin()::close, metadata, StateSnapshotReader.contents(this, store));
     }
 
     /**
@@ -302,7 +300,8 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    @Nullable StorageLocation location() {
+    @Nullable
+    StorageLocation location() {
         return location;
     }
 
@@ -342,9 +341,7 @@ public final class Storage implements AutoCloseable {
     static MVMap<byte[], byte[]> open(MVStore store, String name) {
         return store.openMap(
                 name,
-                new MVMap.Builder<byte[], byte[]>()
-                        .keyType(ByteArrayType.TYPE)
-                        .valueType(ByteArrayType.TYPE));
+                new MVMap.Builder<byte[], byte[]>().keyType(ByteArrayType.TYPE).valueType(ByteArrayType.TYPE));
     }
 
     static MVStore openStore(StorageLocation location, int cacheMegabytes) throws IOException {
@@ -367,8 +364,7 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    static SnapshotMetadata check(StorageLocation location, StorageTable meta)
-            throws StorageException {
+    static SnapshotMetadata check(StorageLocation location, StorageTable meta) throws StorageException {
         var format = meta.get(FORMAT_KEY);
         if (format == null) {
             return SnapshotMetadata.ORIGIN;
@@ -378,8 +374,7 @@ public final class Storage implements AutoCloseable {
         }
         var metadata = meta.get(METADATA_KEY);
         if (metadata == null || !SnapshotMetadata.isDecodable(metadata)) {
-            throw StorageException.damaged(
-                    location.toString(), "no applied index", new IllegalStateException());
+            throw StorageException.damaged(location.toString(), "no applied index", new IllegalStateException());
         }
         return SnapshotMetadata.decoded(metadata);
     }

@@ -11,8 +11,7 @@ public final class StorageException extends IOException {
     }
 
     static StorageException inUse(String file, Throwable cause) {
-        return new StorageException(
-                "state file " + file + " is in use by another process; stop that one first", cause);
+        return new StorageException("state file " + file + " is in use by another process; stop that one first", cause);
     }
 
     static StorageException damaged(String file, String reason, Throwable cause) {

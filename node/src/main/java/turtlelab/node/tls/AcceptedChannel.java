@@ -40,13 +40,10 @@ public sealed interface AcceptedChannel extends Channel permits TcpChannel, Unix
      *
      * @param onActive receives the channel after its handlers are added and before the first read
      */
-    static AcceptedChannel of(
-            @Nullable Channel server, AcceptedConnection connection, Consumer<Channel> onActive) {
+    static AcceptedChannel of(@Nullable Channel server, AcceptedConnection connection, Consumer<Channel> onActive) {
         var handoff = new PipelineHandoff(connection.socket(), connection.tls());
         AcceptedChannel channel =
-                connection.isTcp()
-                        ? new TcpChannel(server, handoff)
-                        : new UnixChannel(server, handoff);
+                connection.isTcp() ? new TcpChannel(server, handoff) : new UnixChannel(server, handoff);
         handoff.attach(channel.pipeline(), connection.prefix(), onActive);
         return channel;
     }

@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param prefix bytes already read and decrypted, to be handled first
  * @param tls the TLS layer for all further I/O
  */
-public record AcceptedConnection(
-        SocketChannel socket, ByteBuffer prefix, Optional<TlsConnection> tls) {
+public record AcceptedConnection(SocketChannel socket, ByteBuffer prefix, Optional<TlsConnection> tls) {
     /** A connection without TLS. */
     public AcceptedConnection(SocketChannel socket, ByteBuffer prefix) {
         this(socket, prefix, Optional.empty());

@@ -27,8 +27,7 @@ import turtlelab.common.tls.TlsFileException;
  */
 public record ClientCertPolicy(String crlFile, String commonName, String host, boolean verifiesSan)
         implements CaTrustManager.ChainPolicy {
-    private static final String FAILED =
-            "client certificate authentication failed; it must be for ";
+    private static final String FAILED = "client certificate authentication failed; it must be for ";
 
     @Override
     public Optional<String> check(List<X509Certificate> chain) {
@@ -44,10 +43,7 @@ public record ClientCertPolicy(String crlFile, String commonName, String host, b
                     .map(X509Certificate::getSerialNumber)
                     .filter(revoked()::contains)
                     .findFirst()
-                    .map(
-                            it ->
-                                    "transport: certificate serial %x revoked; make a new one"
-                                            .formatted(it));
+                    .map(it -> "transport: certificate serial %x revoked; make a new one".formatted(it));
         } catch (TlsFileException e) { // fail closed: the CRL might list this certificate
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -64,8 +60,7 @@ public record ClientCertPolicy(String crlFile, String commonName, String host, b
     }
 
     /** May block on DNS. */
-    void checkAddress(CertificateInfo certificate, InetAddress from)
-            throws CaTrustManager.RejectedException {
+    void checkAddress(CertificateInfo certificate, InetAddress from) throws CaTrustManager.RejectedException {
         if (verifiesSan && !certificate.hosts().isEmpty() && !matchesAddress(certificate, from)) {
             throw new CaTrustManager.RejectedException(
                     "tls: \"%s\" does not match any of %s; add it to the caller's certificate"
@@ -75,16 +70,14 @@ public record ClientCertPolicy(String crlFile, String commonName, String host, b
 
     private static boolean matchesAddress(CertificateInfo certificate, InetAddress address) {
         return certificate.isValidFor(address.getHostAddress())
-                || certificate.names().stream()
-                        .anyMatch(it -> !it.startsWith("*.") && resolvesTo(it, address))
+                || certificate.names().stream().anyMatch(it -> !it.startsWith("*.") && resolvesTo(it, address))
                 || matchesWildcard(certificate, address);
     }
 
     /** The name must resolve back, because the owner of an address controls its PTR records. */
     private static boolean matchesWildcard(CertificateInfo certificate, InetAddress address) {
         return certificate.names().stream().anyMatch(it -> it.startsWith("*."))
-                && ReverseLookup.anyNameMatches(
-                        address, it -> certificate.isValidFor(it) && resolvesTo(it, address));
+                && ReverseLookup.anyNameMatches(address, it -> certificate.isValidFor(it) && resolvesTo(it, address));
     }
 
     private static boolean resolvesTo(String name, InetAddress address) {

@@ -57,12 +57,8 @@ public final class PortTls {
         var files = config.files();
         if (config.autoTls() && !areValid(files)) {
             var hosts = urls.urls().stream().map(HttpUrl::bareHost).distinct().toList();
-            CertificateIssuer.selfSigned(
-                            new CertificateIssuer.Request(
-                                    "etcd",
-                                    "",
-                                    hosts,
-                                    Instant.now().plus(config.autoTlsValidity())))
+            CertificateIssuer.selfSigned(new CertificateIssuer.Request(
+                            "etcd", "", hosts, Instant.now().plus(config.autoTlsValidity())))
                     .write(Path.of(files.certificate()), Path.of(files.key()));
         }
         return new PortTls(config);
@@ -115,9 +111,7 @@ public final class PortTls {
 
     private List<String> stamps() {
         var files = config.files();
-        return files.hasIdentity()
-                ? List.of(stamp(files.certificate()), stamp(files.key()))
-                : List.of();
+        return files.hasIdentity() ? List.of(stamp(files.certificate()), stamp(files.key())) : List.of();
     }
 
     /** Uses ctime, which even {@code cp -p} and {@code chmod} change. */
@@ -161,10 +155,9 @@ public final class PortTls {
         if (!config.requiresClientCert()) {
             return Optional.empty();
         }
-        var chain =
-                Stream.of(engine.getSession().getPeerCertificates())
-                        .map(X509Certificate.class::cast)
-                        .toList();
+        var chain = Stream.of(engine.getSession().getPeerCertificates())
+                .map(X509Certificate.class::cast)
+                .toList();
         var certificate = new CertificateInfo(chain.getFirst());
         try {
             trustManager.reverify(chain);

@@ -21,16 +21,15 @@ public record PortTlsConfig(
         ClientCertPolicy certPolicy,
         CipherSuites suites,
         TlsVersions versions) {
-    static final PortTlsConfig NONE =
-            new PortTlsConfig(
-                    TlsFiles.NONE,
-                    TlsFiles.NONE,
-                    false,
-                    false,
-                    Duration.ZERO,
-                    new ClientCertPolicy("", "", "", false),
-                    new CipherSuites(List.of()),
-                    TlsVersions.ALL);
+    static final PortTlsConfig NONE = new PortTlsConfig(
+            TlsFiles.NONE,
+            TlsFiles.NONE,
+            false,
+            false,
+            Duration.ZERO,
+            new ClientCertPolicy("", "", "", false),
+            new CipherSuites(List.of()),
+            TlsVersions.ALL);
 
     /** A name restriction also requires one, since it would otherwise have no effect. */
     boolean requiresClientCert() {
@@ -44,16 +43,7 @@ public record PortTlsConfig(
     Optional<PortTlsConfig> outbound() {
         return Optional.of(outboundFiles)
                 .filter(TlsFiles::hasIdentity)
-                .map(
-                        it ->
-                                new PortTlsConfig(
-                                        it,
-                                        TlsFiles.NONE,
-                                        clientCertAuth,
-                                        autoTls,
-                                        autoTlsValidity,
-                                        certPolicy,
-                                        suites,
-                                        versions));
+                .map(it -> new PortTlsConfig(
+                        it, TlsFiles.NONE, clientCertAuth, autoTls, autoTlsValidity, certPolicy, suites, versions));
     }
 }

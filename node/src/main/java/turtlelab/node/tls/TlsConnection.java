@@ -40,8 +40,7 @@ public final class TlsConnection {
      *
      * @throws SSLException if either side rejects the other; the client has been notified
      */
-    public static TlsConnection accept(AcceptedConnection accepted, PortTls tls)
-            throws IOException {
+    public static TlsConnection accept(AcceptedConnection accepted, PortTls tls) throws IOException {
         var connection = new TlsConnection(accepted.socket(), tls.serverEngine());
         connection.pushBack(accepted.prefix());
         try {
@@ -133,8 +132,7 @@ public final class TlsConnection {
     private int recordLength() {
         return encrypted.remaining() < HEADER_BYTES
                 ? HEADER_BYTES
-                : HEADER_BYTES
-                        + encrypted.getChar(encrypted.position() + HEADER_BYTES - Character.BYTES);
+                : HEADER_BYTES + encrypted.getChar(encrypted.position() + HEADER_BYTES - Character.BYTES);
     }
 
     /** Positive if a record was decrypted; otherwise the socket read's result. */
@@ -143,9 +141,7 @@ public final class TlsConnection {
             return -1;
         }
         while (encrypted.remaining() < recordLength()) {
-            var more =
-                    ByteBuffer.allocate(Math.max(MIN_READ, recordLength()))
-                            .put(encrypted.duplicate());
+            var more = ByteBuffer.allocate(Math.max(MIN_READ, recordLength())).put(encrypted.duplicate());
             int count = socket.read(more);
             if (count <= 0) {
                 return count;
@@ -180,9 +176,7 @@ public final class TlsConnection {
     private void wrap(ByteBuffer... plain) throws IOException {
         var record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
         var before = engine.getHandshakeStatus();
-        boolean isStuck =
-                engine.wrap(plain, record).bytesProduced() == 0
-                        && engine.getHandshakeStatus() == before;
+        boolean isStuck = engine.wrap(plain, record).bytesProduced() == 0 && engine.getHandshakeStatus() == before;
         if (isStuck || unsent.remaining() > MAX_UNSENT) {
             throw new ClosedChannelException();
         }

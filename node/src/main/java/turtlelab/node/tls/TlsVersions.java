@@ -23,8 +23,7 @@ public record TlsVersions(List<String> protocols) {
 
     private static int indexOf(String flag, String value) {
         if (!FLAG_VALUES.contains(value)) {
-            throw new IllegalArgumentException(
-                    "%s must be TLS1.2 or TLS1.3, not \"%s\"".formatted(flag, value));
+            throw new IllegalArgumentException("%s must be TLS1.2 or TLS1.3, not \"%s\"".formatted(flag, value));
         }
         return FLAG_VALUES.indexOf(value);
     }

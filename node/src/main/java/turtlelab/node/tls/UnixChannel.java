@@ -22,19 +22,16 @@ import org.jspecify.annotations.Nullable;
  * not pass the certificate's user to gRPC.
  */
 final class UnixChannel extends AbstractNioByteChannel implements AcceptedChannel {
-    private static final SocketAddress LOOPBACK =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final SocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final PipelineHandoff handoff;
-    private final ChannelConfig config =
-            new DefaultChannelConfig(this) {
-                // gRPC sets TCP keepalive on every connection, which would log a warning.
-                @Override
-                public <T> boolean setOption(ChannelOption<T> option, T value) {
-                    return option.equals(ChannelOption.SO_KEEPALIVE)
-                            || super.setOption(option, value);
-                }
-            };
+    private final ChannelConfig config = new DefaultChannelConfig(this) {
+        // gRPC sets TCP keepalive on every connection, which would log a warning.
+        @Override
+        public <T> boolean setOption(ChannelOption<T> option, T value) {
+            return option.equals(ChannelOption.SO_KEEPALIVE) || super.setOption(option, value);
+        }
+    };
 
     UnixChannel(@Nullable Channel server, PipelineHandoff handoff) {
         super(server, handoff.socket());

@@ -17,8 +17,7 @@ final class FrameWriter {
         return frame(allocator, kind, content.remaining(), out -> out.writeBytes(content));
     }
 
-    static ByteBuf frame(
-            ByteBufAllocator allocator, PeerFrame.Kind kind, Consumer<ByteBuf> content) {
+    static ByteBuf frame(ByteBufAllocator allocator, PeerFrame.Kind kind, Consumer<ByteBuf> content) {
         return frame(allocator, kind, 64, content);
     }
 
@@ -43,13 +42,11 @@ final class FrameWriter {
         return (int) crc.getValue();
     }
 
-    private static ByteBuf frame(
-            ByteBufAllocator allocator, PeerFrame.Kind kind, int size, Consumer<ByteBuf> content) {
-        var out =
-                allocator
-                        .buffer(HEADER_BYTES + 1 + size)
-                        .writeZero(HEADER_BYTES)
-                        .writeByte(kind.code());
+    private static ByteBuf frame(ByteBufAllocator allocator, PeerFrame.Kind kind, int size, Consumer<ByteBuf> content) {
+        var out = allocator
+                .buffer(HEADER_BYTES + 1 + size)
+                .writeZero(HEADER_BYTES)
+                .writeByte(kind.code());
         content.accept(out);
         var length = out.readableBytes() - HEADER_BYTES;
         out.setInt(0, length).setInt(Integer.BYTES, checksum(out, HEADER_BYTES, length));

@@ -11,8 +11,7 @@ import turtlelab.node.base.UrlSet;
  * The first frame of a connection: the cluster, sender and receiver IDs and the sender's peer URLs.
  * A member that has just joined knows no peers, and learns from it where to respond.
  */
-record HandshakeRequest(
-        int version, ClusterId cluster, MemberId sender, MemberId receiver, String urls) {
+record HandshakeRequest(int version, ClusterId cluster, MemberId sender, MemberId receiver, String urls) {
     static final int VERSION = 1;
 
     /** Bytes that no HTTP request and no TLS handshake begins with. */

@@ -43,8 +43,6 @@ record HandshakeResponse(Status status, ClusterId cluster, MemberId self) {
             throw new CorruptedFrameException("the handshake response is too short");
         }
         return new HandshakeResponse(
-                Status.of(in.readUnsignedByte()),
-                new ClusterId(in.readLong()),
-                new MemberId(in.readLong()));
+                Status.of(in.readUnsignedByte()), new ClusterId(in.readLong()), new MemberId(in.readLong()));
     }
 }

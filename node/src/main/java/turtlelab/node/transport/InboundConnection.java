@@ -25,8 +25,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     /** The callbacks of incoming connections. Called on event loops; must not block or throw. */
     interface Listener {
         /** Validates a handshake, and registers the connection if it is accepted. */
-        HandshakeResponse.Status onHandshake(
-                HandshakeRequest handshake, ChannelHandlerContext connection);
+        HandshakeResponse.Status onHandshake(HandshakeRequest handshake, ChannelHandlerContext connection);
 
         void received(RaftMessage message, int bytes);
 
@@ -69,15 +68,10 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             case MESSAGE -> message(request, frame);
             case PING -> {
                 var content = frame.content();
-                var pong =
-                        FrameWriter.frame(
-                                context.alloc(),
-                                PeerFrame.Kind.PONG,
-                                out -> out.writeBytes(content));
+                var pong = FrameWriter.frame(context.alloc(), PeerFrame.Kind.PONG, out -> out.writeBytes(content));
                 var _ = context.writeAndFlush(pong, context.voidPromise());
             }
-            case HELLO, GREETING, PONG ->
-                    throw new CorruptedFrameException("unexpected " + frame.kind());
+            case HELLO, GREETING, PONG -> throw new CorruptedFrameException("unexpected " + frame.kind());
         }
     }
 
@@ -88,10 +82,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         var request = HandshakeRequest.read(frame.content());
         var status = listener.onHandshake(request, context);
         var response = new HandshakeResponse(status, local.cluster(), local.id());
-        var sent =
-                context.writeAndFlush(
-                        FrameWriter.frame(
-                                context.alloc(), PeerFrame.Kind.GREETING, response::write));
+        var sent = context.writeAndFlush(FrameWriter.frame(context.alloc(), PeerFrame.Kind.GREETING, response::write));
         if (status == HandshakeResponse.Status.ACCEPTED) {
             handshake = request;
             var frames = context.pipeline().context(FrameDecoder.class);
@@ -109,8 +100,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             throw new CorruptedFrameException(e);
         }
         if (!message.from().equals(request.sender()) || !message.to().equals(local.id())) {
-            throw new CorruptedFrameException(
-                    "message sender or receiver does not match the handshake");
+            throw new CorruptedFrameException("message sender or receiver does not match the handshake");
         }
         listener.received(message, frame.content().readableBytes());
     }
@@ -142,8 +132,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         }
 
         @Override
-        public void write(
-                ChannelHandlerContext context, @Nullable Object frame, ChannelPromise promise) {
+        public void write(ChannelHandlerContext context, @Nullable Object frame, ChannelPromise promise) {
             lastWriteNanos = time.nanos();
             var _ = context.write(frame, promise);
         }

@@ -7,5 +7,4 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.tls.PortTls;
 
 /** This node's identity and settings in the peer transport. */
-public record LocalPeer(
-        ClusterId cluster, MemberId id, UrlSet urls, TimeSource time, PortTls tls) {}
+public record LocalPeer(ClusterId cluster, MemberId id, UrlSet urls, TimeSource time, PortTls tls) {}

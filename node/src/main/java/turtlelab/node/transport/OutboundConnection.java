@@ -47,16 +47,13 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     public void channelActive(ChannelHandlerContext context) {
         var local = link.local();
         lastReadNanos = local.time().nanos();
-        var request =
-                new HandshakeRequest(
-                        HandshakeRequest.VERSION,
-                        local.cluster(),
-                        local.id(),
-                        link.address().id(),
-                        local.urls().toString());
-        var _ =
-                context.writeAndFlush(
-                        FrameWriter.handshake(context.alloc(), request), context.voidPromise());
+        var request = new HandshakeRequest(
+                HandshakeRequest.VERSION,
+                local.cluster(),
+                local.id(),
+                link.address().id(),
+                local.urls().toString());
+        var _ = context.writeAndFlush(FrameWriter.handshake(context.alloc(), request), context.voidPromise());
         scheduleCheck(context);
     }
 
@@ -89,8 +86,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         switch (frame.kind()) {
             case GREETING -> onHandshake(context, HandshakeResponse.read(frame.content()));
             case PONG -> pongReceived(frame.content());
-            case HELLO, MESSAGE, PING ->
-                    throw new CorruptedFrameException("unexpected " + frame.kind());
+            case HELLO, MESSAGE, PING -> throw new CorruptedFrameException("unexpected " + frame.kind());
         }
     }
 
@@ -129,9 +125,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void scheduleCheck(ChannelHandlerContext context) {
         var loop = context.executor();
-        var _ =
-                loop.schedule(
-                        () -> check(context), PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(() -> check(context), PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void check(ChannelHandlerContext context) {
@@ -150,8 +144,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void ping(ChannelHandlerContext context) {
         var now = link.local().time().nanos();
-        var frame =
-                FrameWriter.frame(context.alloc(), PeerFrame.Kind.PING, out -> out.writeLong(now));
+        var frame = FrameWriter.frame(context.alloc(), PeerFrame.Kind.PING, out -> out.writeLong(now));
         var _ = context.writeAndFlush(frame, context.voidPromise());
     }
 

@@ -43,14 +43,9 @@ final class PeerLink implements AutoCloseable {
     private volatile State state = new State(false, 0, Optional.empty(), "");
 
     /** What {@link #status} shows. */
-    private record State(
-            boolean active, long sinceNanos, Optional<Duration> roundTrip, String problem) {}
+    private record State(boolean active, long sinceNanos, Optional<Duration> roundTrip, String problem) {}
 
-    PeerLink(
-            EventLoop loop,
-            LocalPeer local,
-            PeerStatus.Address address,
-            OutboundConnection.Events events) {
+    PeerLink(EventLoop loop, LocalPeer local, PeerStatus.Address address, OutboundConnection.Events events) {
         this.loop = loop;
         this.local = local;
         this.address = address;
@@ -82,10 +77,9 @@ final class PeerLink implements AutoCloseable {
 
     PeerStatus status() {
         var now = state;
-        var activeFor =
-                now.active()
-                        ? Optional.of(Duration.ofNanos(local.time().nanos() - now.sinceNanos()))
-                        : Optional.<Duration>empty();
+        var activeFor = now.active()
+                ? Optional.of(Duration.ofNanos(local.time().nanos() - now.sinceNanos()))
+                : Optional.<Duration>empty();
         return new PeerStatus(address, activeFor, now.roundTrip(), now.problem());
     }
 
@@ -96,12 +90,11 @@ final class PeerLink implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        loop.execute(
-                () -> {
-                    if (channel != null) {
-                        var _ = channel.close();
-                    }
-                });
+        loop.execute(() -> {
+            if (channel != null) {
+                var _ = channel.close();
+            }
+        });
     }
 
     PeerStatus.Address address() {
@@ -177,19 +170,13 @@ final class PeerLink implements AutoCloseable {
         }
         var urls = address.urls().urls();
         var url = urls.get(attempts++ % urls.size());
-        Thread.ofVirtual()
-                .name("peer-resolve")
-                .start(
-                        () -> {
-                            var target = url.resolve();
-                            var engine =
-                                    Optional.of(url)
-                                            .filter(HttpUrl::secure)
-                                            .map(local.tls()::clientEngine);
-                            if (!loop.isShuttingDown()) {
-                                loop.execute(() -> connect(target, engine));
-                            }
-                        });
+        Thread.ofVirtual().name("peer-resolve").start(() -> {
+            var target = url.resolve();
+            var engine = Optional.of(url).filter(HttpUrl::secure).map(local.tls()::clientEngine);
+            if (!loop.isShuttingDown()) {
+                loop.execute(() -> connect(target, engine));
+            }
+        });
     }
 
     private void connect(InetSocketAddress target, Optional<SSLEngine> engine) {
@@ -207,22 +194,21 @@ final class PeerLink implements AutoCloseable {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, BUFFERED)
-                .handler(
-                        new ChannelInitializer<>() {
-                            @Override
-                            protected void initChannel(Channel created) {
-                                engine.map(PeerLink::secured)
-                                        .ifPresent(created.pipeline()::addLast);
-                                created.pipeline().addLast(FrameDecoder.forOutbound(), handler);
-                            }
-                        })
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel created) {
+                        engine.map(PeerLink::secured).ifPresent(created.pipeline()::addLast);
+                        created.pipeline().addLast(FrameDecoder.forOutbound(), handler);
+                    }
+                })
                 .connect(target)
                 .addListener((ChannelFuture done) -> connected(done));
     }
 
     /** Keeps the TLS handshake's cryptography off the Raft thread. */
     private static SslHandler secured(SSLEngine engine) {
-        return new SslHandler(engine, task -> Thread.ofVirtual().name("handshake").start(task));
+        return new SslHandler(
+                engine, task -> Thread.ofVirtual().name("handshake").start(task));
     }
 
     private void connected(ChannelFuture done) {

@@ -28,60 +28,42 @@ public final class PeerMetrics {
     /** Registers the metrics of this member. */
     public PeerMetrics(MemberId self, PrometheusRegistry registry) {
         this.self = self.hex();
-        this.active =
-                Gauge.builder()
-                        .name("etcd_network_active_peers")
-                        .help("The current number of active peer connections.")
-                        .labelNames("Local", "Remote")
-                        .register(registry);
-        this.disconnects =
-                Counter.builder()
-                        .name("etcd_network_disconnected_peers_total")
-                        .help("The total number of disconnected peers.")
-                        .labelNames("Local", "Remote")
-                        .register(registry);
-        this.roundTrips =
-                Histogram.builder()
-                        .name("etcd_network_peer_round_trip_time_seconds")
-                        .help("Round-trip times of pings to other members.")
-                        .labelNames("To")
-                        .classicOnly()
-                        .classicExponentialUpperBounds(FIRST_BOUND, 2, BOUNDS)
-                        .register(registry);
+        this.active = Gauge.builder()
+                .name("etcd_network_active_peers")
+                .help("The current number of active peer connections.")
+                .labelNames("Local", "Remote")
+                .register(registry);
+        this.disconnects = Counter.builder()
+                .name("etcd_network_disconnected_peers_total")
+                .help("The total number of disconnected peers.")
+                .labelNames("Local", "Remote")
+                .register(registry);
+        this.roundTrips = Histogram.builder()
+                .name("etcd_network_peer_round_trip_time_seconds")
+                .help("Round-trip times of pings to other members.")
+                .labelNames("To")
+                .classicOnly()
+                .classicExponentialUpperBounds(FIRST_BOUND, 2, BOUNDS)
+                .register(registry);
     }
 
     /** Registers the counters of a transport's traffic. */
     public static void registerTraffic(PeerTransport transport, PrometheusRegistry registry) {
-        record Series(
-                String name, String help, String label, Function<PeerTraffic, LongAdder> count) {}
-        for (var it :
-                List.of(
-                        new Series(
-                                "sent_bytes",
-                                "Bytes sent to a peer.",
-                                "To",
-                                PeerTraffic::sentBytes),
-                        new Series(
-                                "received_bytes",
-                                "Bytes received from a peer.",
-                                "From",
-                                PeerTraffic::receivedBytes),
-                        new Series(
-                                "sent_failures",
-                                "Messages for a disconnected peer, or for a full queue.",
-                                "To",
-                                PeerTraffic::sendFailures))) {
+        record Series(String name, String help, String label, Function<PeerTraffic, LongAdder> count) {}
+        for (var it : List.of(
+                new Series("sent_bytes", "Bytes sent to a peer.", "To", PeerTraffic::sentBytes),
+                new Series("received_bytes", "Bytes received from a peer.", "From", PeerTraffic::receivedBytes),
+                new Series(
+                        "sent_failures",
+                        "Messages for a disconnected peer, or for a full queue.",
+                        "To",
+                        PeerTraffic::sendFailures))) {
             CounterWithCallback.builder()
                     .name("etcd_network_peer_" + it.name + "_total")
                     .help(it.help)
                     .labelNames(it.label)
-                    .callback(
-                            page ->
-                                    transport.forEachTraffic(
-                                            (peer, traffic) ->
-                                                    page.call(
-                                                            it.count.apply(traffic).doubleValue(),
-                                                            peer.hex())))
+                    .callback(page -> transport.forEachTraffic(
+                            (peer, traffic) -> page.call(it.count.apply(traffic).doubleValue(), peer.hex())))
                     .register(registry);
         }
     }

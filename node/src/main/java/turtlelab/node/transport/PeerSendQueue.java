@@ -82,9 +82,10 @@ final class PeerSendQueue {
     private static long size(RaftMessage message) {
         return switch (message) {
             case RaftMessage.AppendEntries append ->
-                    OVERHEAD + append.entries().stream().mapToLong(RaftEntry::size).sum();
+                OVERHEAD + append.entries().stream().mapToLong(RaftEntry::size).sum();
             case RaftMessage.ForwardedCommands forwarded ->
-                    OVERHEAD + forwarded.commands().stream().mapToLong(Bytes::length).sum();
+                OVERHEAD
+                        + forwarded.commands().stream().mapToLong(Bytes::length).sum();
             case RaftMessage.SnapshotChunk chunk -> OVERHEAD + chunk.data().length();
             case RaftMessage.PreVoteRequest _,
                     RaftMessage.PreVoteResponse _,
@@ -101,8 +102,7 @@ final class PeerSendQueue {
                     RaftMessage.TimeoutNow _,
                     RaftMessage.SnapshotOffer _,
                     RaftMessage.SnapshotResponse _,
-                    RaftMessage.Removed _ ->
-                    OVERHEAD;
+                    RaftMessage.Removed _ -> OVERHEAD;
         };
     }
 }

@@ -12,11 +12,7 @@ import turtlelab.node.base.UrlSet;
  * @param roundTrip of the last answered ping
  * @param problem why it is down; empty while it is up or not yet tried
  */
-public record PeerStatus(
-        Address address,
-        Optional<Duration> activeFor,
-        Optional<Duration> roundTrip,
-        String problem) {
+public record PeerStatus(Address address, Optional<Duration> activeFor, Optional<Duration> roundTrip, String problem) {
     /** A member's ID and peer URLs. */
     public record Address(MemberId id, UrlSet urls) {}
 

@@ -117,7 +117,8 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
 
     @Override
     public Optional<Duration> activeFor(MemberId peer) {
-        return Optional.ofNullable(links.get(peer)).flatMap(link -> link.status().activeFor());
+        return Optional.ofNullable(links.get(peer))
+                .flatMap(link -> link.status().activeFor());
     }
 
     @Override
@@ -161,9 +162,7 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
     private synchronized void linkUnknownPeer(HandshakeRequest request) {
         var urls = request.senderUrls();
         var unknown = links.size() - membership.members().size();
-        if (!links.containsKey(request.sender())
-                && unknown < MAX_UNKNOWN_PEERS
-                && !urls.isEmpty()) {
+        if (!links.containsKey(request.sender()) && unknown < MAX_UNKNOWN_PEERS && !urls.isEmpty()) {
             ensureLink(new PeerStatus.Address(request.sender(), urls));
         }
     }
@@ -171,8 +170,7 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
     /** A listener that validates and tracks incoming connections. */
     private final class Acceptor implements InboundConnection.Listener {
         @Override
-        public HandshakeResponse.Status onHandshake(
-                HandshakeRequest request, ChannelHandlerContext connection) {
+        public HandshakeResponse.Status onHandshake(HandshakeRequest request, ChannelHandlerContext connection) {
             var status = status(request);
             if (status == HandshakeResponse.Status.ACCEPTED) {
                 admit(request, connection);
@@ -185,15 +183,13 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
                 return HandshakeResponse.Status.OTHER_VERSION;
             }
             if (!request.cluster().equals(local.cluster())) {
-                throttledLog.warn(
-                        "request cluster ID mismatch (got %s want %s) from member %s"
-                                .formatted(request.cluster(), local.cluster(), request.sender()));
+                throttledLog.warn("request cluster ID mismatch (got %s want %s) from member %s"
+                        .formatted(request.cluster(), local.cluster(), request.sender()));
                 return HandshakeResponse.Status.OTHER_CLUSTER;
             }
             if (!request.receiver().equals(local.id()) || request.sender().equals(local.id())) {
-                throttledLog.warn(
-                        "request member ID mismatch (got %s want %s) from member %s"
-                                .formatted(request.receiver(), local.id(), request.sender()));
+                throttledLog.warn("request member ID mismatch (got %s want %s) from member %s"
+                        .formatted(request.receiver(), local.id(), request.sender()));
                 return HandshakeResponse.Status.OTHER_MEMBER;
             }
             if (membership.removed().contains(request.sender())) {
@@ -208,10 +204,7 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
             if (earlier != null) {
                 disconnect(earlier);
             }
-            connection
-                    .channel()
-                    .closeFuture()
-                    .addListener(_ -> inbound.remove(request.sender(), connection));
+            connection.channel().closeFuture().addListener(_ -> inbound.remove(request.sender(), connection));
             if (!membership.contains(request.sender())) {
                 linkUnknownPeer(request);
             }
@@ -228,10 +221,9 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
 
         @Override
         public void dropped(ChannelHandlerContext connection, String why) {
-            var from =
-                    connection.channel().remoteAddress() instanceof InetSocketAddress address
-                            ? address.getAddress().getHostAddress()
-                            : "nowhere";
+            var from = connection.channel().remoteAddress() instanceof InetSocketAddress address
+                    ? address.getAddress().getHostAddress()
+                    : "nowhere";
             throttledLog.warn("closed the connection from %s: %s".formatted(from, why));
         }
     }
@@ -249,9 +241,7 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
                 LOG.warn("peer {} became inactive ({})", peer.id(), problem);
                 listener.unreachable(peer.id());
             } else if (problem.contains("tls: ") || problem.contains("certificate")) {
-                throttledLog.warn(
-                        "cannot connect to peer %s at %s: %s"
-                                .formatted(peer.id(), peer.urls(), problem));
+                throttledLog.warn("cannot connect to peer %s at %s: %s".formatted(peer.id(), peer.urls(), problem));
             }
         }
 
@@ -262,12 +252,9 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
 
         @Override
         public void refused(PeerStatus.Address peer, ClusterId itsCluster, MemberId itsId) {
-            var mismatch =
-                    itsCluster.equals(local.cluster())
-                            ? "member ID mismatch: at %s is %s, not %s"
-                                    .formatted(peer.urls(), itsId, peer.id())
-                            : "cluster ID mismatch: peer[%s]=%s, local=%s"
-                                    .formatted(itsId, itsCluster, local.cluster());
+            var mismatch = itsCluster.equals(local.cluster())
+                    ? "member ID mismatch: at %s is %s, not %s".formatted(peer.urls(), itsId, peer.id())
+                    : "cluster ID mismatch: peer[%s]=%s, local=%s".formatted(itsId, itsCluster, local.cluster());
             throttledLog.warn("request sent was ignored (" + mismatch + ")");
         }
 

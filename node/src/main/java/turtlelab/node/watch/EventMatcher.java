@@ -31,13 +31,12 @@ final class EventMatcher {
         for (var group : matched) {
             var groupEvents = new GroupEvents(List.copyOf(group.pending), history.upTo());
             group.pending.clear();
-            group.forEach(
-                    watch -> {
-                        var batch = groupEvents.batchFor(watch);
-                        if (!batch.events().isEmpty()) {
-                            sender.accept(watch, batch);
-                        }
-                    });
+            group.forEach(watch -> {
+                var batch = groupEvents.batchFor(watch);
+                if (!batch.events().isEmpty()) {
+                    sender.accept(watch, batch);
+                }
+            });
         }
         matched.clear();
     }
@@ -67,10 +66,7 @@ final class EventMatcher {
             if (watch.next > events.getFirst().kv().modRevision()) {
                 return select(options, watch.next);
             }
-            var variant =
-                    (options.puts() ? 1 : 0)
-                            + (options.deletions() ? 2 : 0)
-                            + (options.previous() ? 4 : 0);
+            var variant = (options.puts() ? 1 : 0) + (options.deletions() ? 2 : 0) + (options.previous() ? 4 : 0);
             var batch = variants[variant];
             if (batch == null) {
                 batch = select(options, 0);

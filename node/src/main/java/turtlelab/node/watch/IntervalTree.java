@@ -39,8 +39,7 @@ final class IntervalTree {
         private void include(@Nullable Node child) {
             if (child != null && greatestEnd != null) {
                 var other = child.greatestEnd;
-                greatestEnd =
-                        other == null || other.compareTo(greatestEnd) > 0 ? other : greatestEnd;
+                greatestEnd = other == null || other.compareTo(greatestEnd) > 0 ? other : greatestEnd;
             }
         }
     }

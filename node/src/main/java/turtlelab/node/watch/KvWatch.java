@@ -29,10 +29,14 @@ final class KvWatch {
     boolean idle = true;
 
     /** Its group in the index of watches, or null while it is not indexed. */
-    @Nullable WatcherGroup group;
+    @Nullable
+    WatcherGroup group;
 
-    @Nullable KvWatch prevInGroup;
-    @Nullable KvWatch nextInGroup;
+    @Nullable
+    KvWatch prevInGroup;
+
+    @Nullable
+    KvWatch nextInGroup;
 
     KvWatch(WatchStream stream, long id, WatchStreamRequest.Create request, long next) {
         this.stream = stream;

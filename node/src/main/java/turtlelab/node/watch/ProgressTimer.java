@@ -29,8 +29,7 @@ final class ProgressTimer {
         if (!stream.inTimer) {
             stream.inTimer = true;
             spread = (spread + STRIDE) % SPREAD;
-            stream.progressDue =
-                    time.nanos() + intervalNanos + intervalNanos / 10 / SPREAD * spread;
+            stream.progressDue = time.nanos() + intervalNanos + intervalNanos / 10 / SPREAD * spread;
             streams.add(stream);
         }
     }
@@ -43,9 +42,7 @@ final class ProgressTimer {
 
     /** Visits the streams that are due, and reschedules those that still want notifications. */
     void fireDue(Consumer<WatchStream> due) {
-        for (var next = streams.peek();
-                next != null && time.isPast(next.progressDue);
-                next = streams.peek()) {
+        for (var next = streams.peek(); next != null && time.isPast(next.progressDue); next = streams.peek()) {
             streams.remove();
             next.inTimer = false;
             if (next.progressWatches > 0) {

@@ -110,16 +110,13 @@ final class UnsyncedWatchers {
         var history = kv.history(watches.getFirst().next, syncedTo, index::isWatched);
         if (!history.isCompacted()) {
             var full = new HashSet<KvWatch>();
-            matcher.deliver(
-                    history,
-                    index,
-                    (watch, batch) -> {
-                        if (watch.stream.hasCapacity()) {
-                            watch.send(batch);
-                        } else {
-                            full.add(watch);
-                        }
-                    });
+            matcher.deliver(history, index, (watch, batch) -> {
+                if (watch.stream.hasCapacity()) {
+                    watch.send(batch);
+                } else {
+                    full.add(watch);
+                }
+            });
             for (var watch : watches) {
                 if (!full.contains(watch)) {
                     watch.next = Math.max(watch.next, history.upTo() + 1);

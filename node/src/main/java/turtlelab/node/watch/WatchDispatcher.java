@@ -59,7 +59,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
                 case WatchStreamRequest.Cancel(var id) -> cancel(stream, id);
                 case WatchStreamRequest.Progress() -> requestProgress(stream);
                 case WatchStreamRequest.Forbidden(var rejection) ->
-                        stream.respond(new WatchStreamResponse.Forbidden(rejection, kv.revision()));
+                    stream.respond(new WatchStreamResponse.Forbidden(rejection, kv.revision()));
                 case WatchStreamRequest.Empty() -> {}
             }
         }
@@ -101,7 +101,8 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         if (stream.laggingCount > 0 || syncedTo < stream.progressRevision) {
             return false;
         }
-        long start = stream.watches.values().stream().mapToLong(it -> it.next).max().orElse(0);
+        long start =
+                stream.watches.values().stream().mapToLong(it -> it.next).max().orElse(0);
         if (start - 1 <= syncedTo) {
             stream.respond(new WatchStreamResponse.Progress(WatchStreamResponse.ALL, syncedTo));
         } else if (start - 1 <= kv.revision()) {
@@ -121,7 +122,8 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     }
 
     WatchStats stats() {
-        return new WatchStats(watches, streams.size(), unsynced.lagging(), events.waiting().sum());
+        return new WatchStats(
+                watches, streams.size(), unsynced.lagging(), events.waiting().sum());
     }
 
     @Override
@@ -172,8 +174,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         }
     }
 
-    private static void refuse(
-            WatchStream stream, WatchStreamResponse.Reason reason, long revision) {
+    private static void refuse(WatchStream stream, WatchStreamResponse.Reason reason, long revision) {
         stream.respond(new WatchStreamResponse.Refused(reason, revision));
     }
 
@@ -264,10 +265,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     private void notifyProgress(WatchStream stream) {
         for (var watch : stream.watches.values()) {
             if (watch.options.progress()) {
-                if (watch.idle
-                        && !watch.lagging
-                        && watch.next - 1 <= syncedTo
-                        && stream.isWritable()) {
+                if (watch.idle && !watch.lagging && watch.next - 1 <= syncedTo && stream.isWritable()) {
                     stream.respond(new WatchStreamResponse.Progress(watch.id, syncedTo));
                 }
                 watch.idle = true;

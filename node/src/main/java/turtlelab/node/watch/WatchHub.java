@@ -30,11 +30,9 @@ public final class WatchHub implements AutoCloseable {
     private volatile boolean listening;
     private volatile boolean closed;
 
-    private WatchHub(
-            Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
+    private WatchHub(Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
         this.timer = new ProgressTimer(time, progressInterval);
-        this.dispatcher =
-                new WatchDispatcher(replica.state().kv(), timer, events, HeapShares.WATCHES);
+        this.dispatcher = new WatchDispatcher(replica.state().kv(), timer, events, HeapShares.WATCHES);
         this.fatal = fatal;
         this.thread = Thread.ofPlatform().daemon().name("watch").unstarted(this::run);
     }
@@ -45,8 +43,7 @@ public final class WatchHub implements AutoCloseable {
      * @param progressInterval between two progress notifications
      * @param fatal called if a bug stops the thread, since stalled watches must not look idle
      */
-    public static WatchHub start(
-            Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
+    public static WatchHub start(Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
         var watchHub = new WatchHub(replica, time, progressInterval, fatal);
         replica.onPublication(watchHub::published);
         watchHub.thread.start();

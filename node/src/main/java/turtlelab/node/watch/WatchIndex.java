@@ -17,10 +17,9 @@ final class WatchIndex {
 
     void add(KvWatch watch) {
         var range = watch.range;
-        var group =
-                range.isSingle()
-                        ? keys.computeIfAbsent(range.key(), _ -> new WatcherGroup(range))
-                        : ranges.groupOf(range);
+        var group = range.isSingle()
+                ? keys.computeIfAbsent(range.key(), _ -> new WatcherGroup(range))
+                : ranges.groupOf(range);
         group.add(watch);
         size++;
     }

@@ -85,7 +85,8 @@ public final class WatchStream {
     }
 
     /** The oldest request, or null. Once it is answered, the client may send another. */
-    @Nullable WatchStreamRequest nextRequest() {
+    @Nullable
+    WatchStreamRequest nextRequest() {
         var request = mailbox.poll();
         if (request != null) {
             handledRequests++;

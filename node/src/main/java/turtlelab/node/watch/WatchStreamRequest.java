@@ -11,8 +11,7 @@ public sealed interface WatchStreamRequest {
      * @param start the first revision to send; 0 for the next one
      * @param id the watch's id on this stream; 0 to have one assigned
      */
-    record Create(KeyRange range, long start, long id, Options options)
-            implements WatchStreamRequest {}
+    record Create(KeyRange range, long start, long id, Options options) implements WatchStreamRequest {}
 
     /**
      * An unauthorized create request. It is answered in order, since clients match responses by
@@ -35,8 +34,7 @@ public sealed interface WatchStreamRequest {
      * @param fragment large responses may be split within a revision
      * @param progress send periodic progress notifications while idle
      */
-    record Options(
-            boolean puts, boolean deletions, boolean previous, boolean fragment, boolean progress) {
+    record Options(boolean puts, boolean deletions, boolean previous, boolean fragment, boolean progress) {
         /** All events, without previous values. */
         public static final Options ALL = new Options(true, true, false, false, false);
     }

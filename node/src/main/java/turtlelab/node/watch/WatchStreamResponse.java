@@ -39,12 +39,12 @@ public sealed interface WatchStreamResponse {
 
     /** The number of events in this response. */
     default int events() {
-        return this instanceof Events(_, var batch, _) ? batch.events().size() : 0;
+        return this instanceof Events(var _, var batch, var _) ? batch.events().size() : 0;
     }
 
     /** The estimated bytes that this response retains. */
     default long estimatedSize() {
-        if (!(this instanceof Events(_, var batch, _))) {
+        if (!(this instanceof Events(var _, var batch, var _))) {
             return 0;
         }
         long estimatedSize = 0;

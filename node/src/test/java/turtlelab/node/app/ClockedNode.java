@@ -40,7 +40,8 @@ public final class ClockedNode {
             @Override
             public Instant now() {
                 try {
-                    return Instant.ofEpochSecond(Long.parseLong(Files.readString(file).strip()));
+                    return Instant.ofEpochSecond(
+                            Long.parseLong(Files.readString(file).strip()));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -24,7 +24,9 @@ import turtlelab.common.http.SimpleHttp;
 /** The flags, endpoints and fields that etcd 3.5 to 3.7 have added. */
 @StartsCluster
 class CurrentEtcdIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private TestNode node;
 
     @BeforeEach
@@ -39,10 +41,8 @@ class CurrentEtcdIT {
 
     private void start(String... flags) throws Exception {
         node.start("", flags);
-        eventually(
-                () ->
-                        node.fetch("/health").contains("true")
-                                && !node.fetch("/version").contains("not_decided"));
+        eventually(() -> node.fetch("/health").contains("true")
+                && !node.fetch("/version").contains("not_decided"));
     }
 
     private String url(int port) {
@@ -50,30 +50,24 @@ class CurrentEtcdIT {
     }
 
     private static int status(String url) throws IOException {
-        return SimpleHttp.send(SimpleHttp.Request.get(url), Duration.ofSeconds(30)).status();
+        return SimpleHttp.send(SimpleHttp.Request.get(url), Duration.ofSeconds(30))
+                .status();
     }
 
     @ParameterizedTest
     @CsvSource({"--log-level=info,3.5.30,3.5.0", "--reported-version=3.4.23,3.4.23,3.4.0"})
-    void oneVersionIsReportedEverywhere(String flag, String server, String cluster)
-            throws Exception {
+    void oneVersionIsReportedEverywhere(String flag, String server, String cluster) throws Exception {
         start(flag);
 
-        assertThat(node.fetch("/version"))
-                .contains("server\":\"" + server, "cluster\":\"" + cluster);
+        assertThat(node.fetch("/version")).contains("server\":\"" + server, "cluster\":\"" + cluster);
         assertThat(node.v3("/maintenance/status", "{}"))
-                .contains(
-                        "\"version\":\"" + server,
-                        "storageVersion\":\"" + cluster,
-                        "dbSizeQuota\":\"2147483648");
+                .contains("\"version\":\"" + server, "storageVersion\":\"" + cluster, "dbSizeQuota\":\"2147483648");
         assertThat(node.fetch("/metrics")).contains("server_version=\"" + server);
     }
 
     @Test
     void withoutALeaderANodeIsLiveButNotReadyOnItsMetricsPort() throws Exception {
-        node.start(
-                node.entry() + "," + new TestNode(folder, 233, 2).entry(),
-                "--listen-metrics-urls=" + url(2381));
+        node.start(node.entry() + "," + new TestNode(folder, 233, 2).entry(), "--listen-metrics-urls=" + url(2381));
 
         assertThat(status(url(2381) + "/livez")).isEqualTo(200);
         assertThat(status(url(2381) + "/health?serializable=true")).isEqualTo(200);
@@ -110,8 +104,7 @@ class CurrentEtcdIT {
 
         assertThat(node.v3("/cluster/member/add", add.formatted(url(1)))).contains("members");
         assertThat(node.v3("/cluster/member/add", add.formatted(url(2)))).contains("\"members");
-        assertThat(node.v3("/cluster/member/add", add.formatted(url(3))))
-                .contains("too many learner");
+        assertThat(node.v3("/cluster/member/add", add.formatted(url(3)))).contains("too many learner");
     }
 
     @Test
@@ -126,8 +119,7 @@ class CurrentEtcdIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--experimental-initial-corrupt-check"
-                        + " --experimental-watch-progress-notify-interval=5s",
+                "--experimental-initial-corrupt-check" + " --experimental-watch-progress-notify-interval=5s",
                 "--feature-gates=InitialCorruptCheck=true --watch-progress-notify-interval=5s",
                 "--feature-gates=AllAlpha=true --watch-progress-notify-interval=5s"
             })
@@ -154,27 +146,17 @@ class CurrentEtcdIT {
 
     @Test
     void jsonLogsAreOneObjectPerLineAndWarnOfFlagsWithoutEffect() throws Exception {
-        var variables =
-                Map.of(
-                        "ETCD_LOG_FORMAT",
-                        "json",
-                        "ETCD_MEMORY_MLOCK",
-                        "true",
-                        "ETCD_FEATURE_GATES",
-                        "PriorityRequest=true");
-        try (var process =
-                ServerProcess.startTurtled(folder.resolve("log"), variables, node.flags(""))) {
+        var variables = Map.of(
+                "ETCD_LOG_FORMAT", "json", "ETCD_MEMORY_MLOCK", "true", "ETCD_FEATURE_GATES", "PriorityRequest=true");
+        try (var process = ServerProcess.startTurtled(folder.resolve("log"), variables, node.flags(""))) {
             eventually(() -> process.output().contains("leader"));
 
-            assertThat(process.output())
-                    .contains("--memory-mlock is known but", "PriorityRequest is known but");
+            assertThat(process.output()).contains("--memory-mlock is known but", "PriorityRequest is known but");
             assertThat(process.output().lines())
-                    .allSatisfy(
-                            it ->
-                                    assertThat(Json.read(it).fieldNames())
-                                            .toIterable()
-                                            .as(it)
-                                            .contains("level", "ts", "caller", "msg"));
+                    .allSatisfy(it -> assertThat(Json.read(it).fieldNames())
+                            .toIterable()
+                            .as(it)
+                            .contains("level", "ts", "caller", "msg"));
         }
     }
 }

@@ -19,7 +19,9 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 /** Tests nodes that join in one step: member add, start, catch-up, promotion. */
 @StartsCluster
 class ElasticNodeIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final List<TestNode> nodes = new ArrayList<>();
 
     @AfterEach
@@ -63,26 +65,18 @@ class ElasticNodeIT {
         nodes.getLast().start("", seeds, "--join-strategy=add"); // comes back with its data
         eventually(nodes.getLast()::healthy);
 
-        assertThatThrownBy(
-                        () -> node(3).start("", seeds, "--join-strategy=add", "--cluster-size=2"))
+        assertThatThrownBy(() -> node(3).start("", seeds, "--join-strategy=add", "--cluster-size=2"))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageStartingWith(
-                        "cluster join failed: cluster is already full with 2 members: raise");
+                .hasMessageStartingWith("cluster join failed: cluster is already full with 2 members: raise");
         assertThatThrownBy(() -> node(4).start("", seeds, "--join-strategy=prepare"))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageContaining(
-                        "no member entry is prepared for http://"
-                                + TestFork.address(61, 4)
-                                + ":2380");
+                .hasMessageContaining("no member entry is prepared for http://" + TestFork.address(61, 4) + ":2380");
         assertThat(voters()).hasSize(2);
     }
 
     /** What the first node's metrics say of its connection. */
     private boolean seesTheOther() {
-        var cluster =
-                new GatewayCluster(
-                        List.of("http://" + TestFork.address(61, 1) + ":2379"),
-                        Duration.ofSeconds(2));
+        var cluster = new GatewayCluster(List.of("http://" + TestFork.address(61, 1) + ":2379"), Duration.ofSeconds(2));
         var other = nodes.getLast().node().replica().self().value();
         return cluster.activePeers().getOrDefault(other, false);
     }
@@ -91,10 +85,9 @@ class ElasticNodeIT {
     @Test
     void aNodeWithDataQueriesNeitherDnsNorAService() throws Exception {
         bootstrap();
-        for (var flag :
-                List.of(
-                        "--discovery-srv=nowhere.invalid",
-                        "--discovery=http://" + TestFork.address(61, 9) + ":1/v2/keys/disc/none")) {
+        for (var flag : List.of(
+                "--discovery-srv=nowhere.invalid",
+                "--discovery=http://" + TestFork.address(61, 9) + ":1/v2/keys/disc/none")) {
             nodes.getFirst().close();
             nodes.getFirst().start("", flag);
             eventually(nodes.getFirst()::healthy);
@@ -104,17 +97,10 @@ class ElasticNodeIT {
 
     @Test
     void seedsFailWithoutARunningCluster() {
-        assertThatThrownBy(
-                        () ->
-                                node(1).start(
-                                                "",
-                                                "--seeds=http://"
-                                                        + TestFork.address(61, 9)
-                                                        + ":2379",
-                                                "--join-strategy=replace"))
+        assertThatThrownBy(() -> node(1).start(
+                                "", "--seeds=http://" + TestFork.address(61, 9) + ":2379", "--join-strategy=replace"))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageStartingWith(
-                        "cluster join failed: Cluster is down. A new node cannot join now.")
+                .hasMessageStartingWith("cluster join failed: Cluster is down. A new node cannot join now.")
                 .hasMessageContaining("seeds http://" + TestFork.address(61, 9) + ":2379");
     }
 
@@ -122,8 +108,7 @@ class ElasticNodeIT {
     void aStrategyNeedsADiscoverySource() {
         assertThatThrownBy(() -> node(1).config("", "--join-strategy=add"))
                 .hasMessageContaining("--join-strategy needs --discovery");
-        assertThatThrownBy(
-                        () -> node(1).config("", "--join-strategy=x", "--seeds=http://127.0.0.1:1"))
+        assertThatThrownBy(() -> node(1).config("", "--join-strategy=x", "--seeds=http://127.0.0.1:1"))
                 .hasMessage("invalid join strategy \"x\": use prepare, add, replace or prune");
     }
 }

@@ -35,7 +35,8 @@ final class JetcdLeaseIT {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final int TTL_SECONDS = 3;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Closer running = new Closer();
 
@@ -91,19 +92,16 @@ final class JetcdLeaseIT {
         wait(client.getKVClient().put(bytes("warm"), bytes("up")));
         wait(client.getKVClient().get(bytes("warm")));
         var lease = wait(client.getLeaseClient().grant(TTL_SECONDS)).getID();
-        client.getLeaseClient()
-                .keepAlive(
-                        lease,
-                        new StreamObserver<LeaseKeepAliveResponse>() {
-                            @Override
-                            public void onNext(LeaseKeepAliveResponse answer) {}
+        client.getLeaseClient().keepAlive(lease, new StreamObserver<LeaseKeepAliveResponse>() {
+            @Override
+            public void onNext(LeaseKeepAliveResponse answer) {}
 
-                            @Override
-                            public void onError(Throwable error) {}
+            @Override
+            public void onError(Throwable error) {}
 
-                            @Override
-                            public void onCompleted() {}
-                        });
+            @Override
+            public void onCompleted() {}
+        });
         return lease;
     }
 
@@ -127,15 +125,15 @@ final class JetcdLeaseIT {
     }
 
     private List<TestNode> start(int network, int count) throws Exception {
-        var nodes =
-                IntStream.rangeClosed(1, count)
-                        .mapToObj(i -> running.add(new TestNode(directory, network, i)))
-                        .toList();
+        var nodes = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> running.add(new TestNode(directory, network, i)))
+                .toList();
         var list = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {
             node.start(list);
         }
-        assertThat(happens(TIMEOUT, () -> nodes.stream().allMatch(TestNode::healthy))).isTrue();
+        assertThat(happens(TIMEOUT, () -> nodes.stream().allMatch(TestNode::healthy)))
+                .isTrue();
         return nodes;
     }
 

@@ -36,11 +36,10 @@ import turtlelab.common.fixture.ServerProcess;
 /** A range that is larger than the node's whole heap. */
 class LargeRangeIT {
     private static final int KEYS = 100;
-    private static final RangeRequest ALL =
-            RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("k"))
-                    .setRangeEnd(ByteString.copyFromUtf8("l"))
-                    .build();
+    private static final RangeRequest ALL = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("k"))
+            .setRangeEnd(ByteString.copyFromUtf8("l"))
+            .build();
 
     private static TestNode address;
     private static ServerProcess process;
@@ -50,14 +49,11 @@ class LargeRangeIT {
     @BeforeAll
     static void fill(@TempDir Path folder) throws Exception {
         address = new TestNode(folder, 234, 1);
-        process =
-                ServerProcess.startTurtled(
-                        folder.resolve("log"), Map.of("TURTLED_HEAP", "96m"), address.flags(""));
+        process = ServerProcess.startTurtled(folder.resolve("log"), Map.of("TURTLED_HEAP", "96m"), address.flags(""));
         eventually(() -> process.output().contains("published"));
-        channel =
-                GrpcChannels.to(address.clientUrl(), ClientCredentials.NONE)
-                        .maxInboundMessageSize(Integer.MAX_VALUE)
-                        .build();
+        channel = GrpcChannels.to(address.clientUrl(), ClientCredentials.NONE)
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build();
         kv = KVGrpc.newBlockingStub(channel);
         putAll();
     }
@@ -66,10 +62,12 @@ class LargeRangeIT {
         long revision = 0;
         for (int i = 0; i < KEYS; i++) {
             var key = ByteString.copyFromUtf8("k%03d".formatted(i));
-            revision =
-                    kv.put(PutRequest.newBuilder().setKey(key).setValue(valueOf(key)).build())
-                            .getHeader()
-                            .getRevision();
+            revision = kv.put(PutRequest.newBuilder()
+                            .setKey(key)
+                            .setValue(valueOf(key))
+                            .build())
+                    .getHeader()
+                    .getRevision();
         }
         return revision;
     }
@@ -95,12 +93,10 @@ class LargeRangeIT {
     void itArrivesAsOneResponseAlsoWhenSortedAndLimited() {
         assertThat(intactKeys(kv.range(ALL).getKvsList())).hasSize(KEYS).isSorted();
 
-        var last =
-                kv.range(
-                        ALL.toBuilder()
-                                .setLimit(20)
-                                .setSortOrder(RangeRequest.SortOrder.DESCEND)
-                                .build());
+        var last = kv.range(ALL.toBuilder()
+                .setLimit(20)
+                .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                .build());
         assertThat(intactKeys(last.getKvsList())).hasSize(20).startsWith("k099").endsWith("k080");
         assertThat(last.getMore()).isTrue();
         assertThat(last.getCount()).isEqualTo(KEYS);
@@ -113,15 +109,11 @@ class LargeRangeIT {
         assertThat(whole.hasHeader()).isFalse();
 
         long newest = putAll();
-        var _ =
-                kv.compact(
-                        CompactionRequest.newBuilder()
-                                .setRevision(newest)
-                                .setPhysical(true)
-                                .build());
-        var _ =
-                MaintenanceGrpc.newBlockingStub(channel)
-                        .defragment(DefragmentRequest.getDefaultInstance());
+        var _ = kv.compact(CompactionRequest.newBuilder()
+                .setRevision(newest)
+                .setPhysical(true)
+                .build());
+        var _ = MaintenanceGrpc.newBlockingStub(channel).defragment(DefragmentRequest.getDefaultInstance());
         parts.forEachRemaining(it -> whole.mergeFrom(it.getRangeResponse()));
 
         assertThat(intactKeys(whole.getKvsList())).hasSize(KEYS);
@@ -154,11 +146,7 @@ class LargeRangeIT {
 
     @Test
     void theGatewaySendsItAsOneDocument() throws Exception {
-        var json =
-                Json.read(
-                        address.v3(
-                                "/kv/range",
-                                "{\"key\":\"aw==\",\"range_end\":\"bA==\",\"limit\":30}"));
+        var json = Json.read(address.v3("/kv/range", "{\"key\":\"aw==\",\"range_end\":\"bA==\",\"limit\":30}"));
 
         assertThat(json.path("kvs").size()).isEqualTo(30);
         assertThat(json.path("count").asInt()).isEqualTo(KEYS);
@@ -166,10 +154,9 @@ class LargeRangeIT {
 
     @Test
     void aTransactionIsStillLimitedAndTheLogNamesTheSetting() throws Exception {
-        var txn =
-                TxnRequest.newBuilder()
-                        .addSuccess(RequestOp.newBuilder().setRequestRange(ALL))
-                        .build();
+        var txn = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestRange(ALL))
+                .build();
 
         assertThatThrownBy(() -> kv.txn(txn)).hasMessageContaining("raise the heap");
         assertThat(process.output()).contains("Txn was refused", "TURTLED_HEAP");

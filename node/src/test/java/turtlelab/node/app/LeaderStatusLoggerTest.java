@@ -22,9 +22,8 @@ final class LeaderStatusLoggerTest {
     void missingMembersAreNamedWithTheReason() {
         var peers = List.of(peer(2, true, ""), peer(3, false, "connection refused"));
         assertThat(LeaderStatusLogger.noLeaderMessage(status(3), peers))
-                .isEqualTo(
-                        "no leader yet: 2 of 3 members reachable, 2 needed; missing: 3 at"
-                                + " http://h3:2380 (connection refused)");
+                .isEqualTo("no leader yet: 2 of 3 members reachable, 2 needed; missing: 3 at"
+                        + " http://h3:2380 (connection refused)");
     }
 
     @Test
@@ -34,8 +33,7 @@ final class LeaderStatusLoggerTest {
     }
 
     private static PeerStatus peer(int id, boolean active, String problem) {
-        var address =
-                new PeerStatus.Address(new MemberId(id), UrlSet.parse("http://h" + id + ":2380"));
+        var address = new PeerStatus.Address(new MemberId(id), UrlSet.parse("http://h" + id + ":2380"));
         var activeFor = active ? Optional.of(Duration.ofSeconds(1)) : Optional.<Duration>empty();
         return new PeerStatus(address, activeFor, Optional.empty(), problem);
     }

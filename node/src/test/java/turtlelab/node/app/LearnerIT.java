@@ -24,45 +24,34 @@ import turtlelab.node.transport.http.PeerHttpClient;
 final class LearnerIT {
     private static final String CANNOT = "etcdserver: rpc not supported for learner";
 
-    private static final Map<String, String> REFUSED =
-            Map.of(
-                    "/kv/range", "{\"key\":\"YQ==\"}",
-                    "/kv/put", "{\"key\":\"YQ==\"}",
-                    "/kv/deleterange", "{\"key\":\"YQ==\"}",
-                    "/kv/txn", "{}",
-                    "/kv/compaction", "{\"revision\":2}",
-                    "/lease/grant", "{\"TTL\":60}",
-                    "/lease/leases", "{}",
-                    "/cluster/member/list", "{}");
+    private static final Map<String, String> REFUSED = Map.of(
+            "/kv/range", "{\"key\":\"YQ==\"}",
+            "/kv/put", "{\"key\":\"YQ==\"}",
+            "/kv/deleterange", "{\"key\":\"YQ==\"}",
+            "/kv/txn", "{}",
+            "/kv/compaction", "{\"revision\":2}",
+            "/lease/grant", "{\"TTL\":60}",
+            "/lease/leases", "{}",
+            "/cluster/member/list", "{}");
 
     /** The output of etcdctl 3.4.23 against an etcd 3.4.23 learner, without IDs and sizes. */
-    private static final Map<String, String> AT_A_LEARNER =
-            Map.ofEntries(
-                    Map.entry("endpoint status", ".*, false, true, \\d+, \\d+, \\d+, "),
-                    Map.entry(
-                            "endpoint status -w table",
-                            "(?s).*IS LEADER \\| IS LEARNER \\|.*  false \\|       true \\|.*"),
-                    Map.entry(
-                            "endpoint status -w fields", "(?s).*\n\"IsLearner\" : true\n\"Raft.*"),
-                    Map.entry(
-                            "endpoint health",
-                            ".* is unhealthy: failed to commit proposal: "
-                                    + CANNOT
-                                    + "\nError: unhealthy cluster\nexit 1"),
-                    Map.entry(
-                            "endpoint hashkv",
-                            "Failed to get the hash of endpoint .* \\("
-                                    + CANNOT
-                                    + "\\)\nError: .*\nexit 1"),
-                    Map.entry(
-                            "defrag",
-                            "Failed to defragment etcd member\\[.*] \\(" + CANNOT + "\\)\nexit 1"),
-                    Map.entry("get a --consistency=s", "a\n1"),
-                    Map.entry("lock x true", "Error: " + CANNOT + "\nexit 1"),
-                    Map.entry("lease list", "Error: " + CANNOT + "\nexit 2"),
-                    Map.entry("move-leader ID", "Error: no leader endpoint given at .*\nexit 128"));
+    private static final Map<String, String> AT_A_LEARNER = Map.ofEntries(
+            Map.entry("endpoint status", ".*, false, true, \\d+, \\d+, \\d+, "),
+            Map.entry("endpoint status -w table", "(?s).*IS LEADER \\| IS LEARNER \\|.*  false \\|       true \\|.*"),
+            Map.entry("endpoint status -w fields", "(?s).*\n\"IsLearner\" : true\n\"Raft.*"),
+            Map.entry(
+                    "endpoint health",
+                    ".* is unhealthy: failed to commit proposal: " + CANNOT + "\nError: unhealthy cluster\nexit 1"),
+            Map.entry(
+                    "endpoint hashkv", "Failed to get the hash of endpoint .* \\(" + CANNOT + "\\)\nError: .*\nexit 1"),
+            Map.entry("defrag", "Failed to defragment etcd member\\[.*] \\(" + CANNOT + "\\)\nexit 1"),
+            Map.entry("get a --consistency=s", "a\n1"),
+            Map.entry("lock x true", "Error: " + CANNOT + "\nexit 1"),
+            Map.entry("lease list", "Error: " + CANNOT + "\nexit 2"),
+            Map.entry("move-leader ID", "Error: no leader endpoint given at .*\nexit 128"));
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     @NeedsProgram("etcdctl")
@@ -74,8 +63,7 @@ final class LearnerIT {
             voter.v3("/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}");
             var learner = running.add(new TestNode(directory, 78, 2));
             voter.node().members().add(List.of(learner.peerUrl()), true).join();
-            learner.start(
-                    voter.entry() + "," + learner.entry(), "--initial-cluster-state=existing");
+            learner.start(voter.entry() + "," + learner.entry(), "--initial-cluster-state=existing");
             eventually(() -> learner.node().replica().status().role() == RaftRole.LEARNER);
             var read = "{\"key\":\"YQ==\",\"serializable\":true}";
             eventually(() -> learner.v3("/kv/range", read).contains("\"value\":\"MQ==\""));
@@ -90,11 +78,10 @@ final class LearnerIT {
             assertOutputMatchesEtcd(voter, learner);
 
             var id = "{\"ID\":\"" + Long.toUnsignedString(id(learner)) + "\"}";
-            eventually(
-                    () -> {
-                        voter.v3("/cluster/member/promote", id); // Refused until it has caught up.
-                        return learner.node().replica().status().role() == RaftRole.FOLLOWER;
-                    });
+            eventually(() -> {
+                voter.v3("/cluster/member/promote", id); // Refused until it has caught up.
+                return learner.node().replica().status().role() == RaftRole.FOLLOWER;
+            });
             eventually(() -> !learner.v3("/kv/range", "{\"key\":\"YQ==\"}").contains("error"));
             assertThat(learner.v3("/kv/put", "{\"key\":\"Yg==\"}")).contains("\"revision\":\"3\"");
         }
@@ -113,9 +100,7 @@ final class LearnerIT {
 
             assertThat(joiner.v3("/cluster/member/list", "{}")).contains("\"code\":14");
             var peer = HttpUrl.parse(joiner.peerUrl());
-            assertThat(
-                            new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30))
-                                    .fetchFirst(List.of(peer)))
+            assertThat(new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30)).fetchFirst(List.of(peer)))
                     .isEmpty();
         }
     }

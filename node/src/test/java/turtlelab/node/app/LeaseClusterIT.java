@@ -17,7 +17,8 @@ import turtlelab.node.replica.Replica;
 /** Tests leases on full nodes, across restarts, snapshots and leader changes. */
 @StartsCluster
 final class LeaseClusterIT {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Closer running = new Closer();
 
@@ -47,7 +48,8 @@ final class LeaseClusterIT {
     @Test
     void aKeepaliveAtAFollowerIsForwardedToTheLeader() throws Exception {
 
-        var follower = start(70, 2).stream().filter(it -> !leads(it)).findFirst().orElseThrow();
+        var follower =
+                start(70, 2).stream().filter(it -> !leads(it)).findFirst().orElseThrow();
         follower.v3("/lease/grant", "{\"TTL\":600,\"ID\":7}");
 
         assertThat(follower.v3("/lease/keepalive", "{\"ID\":7}")).contains("\"TTL\":\"600\"");
@@ -144,7 +146,8 @@ final class LeaseClusterIT {
     }
 
     private List<TestNode> start(int network, int count) throws Exception {
-        var nodes = IntStream.rangeClosed(1, count).mapToObj(i -> node(network, i)).toList();
+        var nodes =
+                IntStream.rangeClosed(1, count).mapToObj(i -> node(network, i)).toList();
         for (var node : nodes) {
             node.start(list(nodes));
         }

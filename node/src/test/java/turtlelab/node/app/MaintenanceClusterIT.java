@@ -34,10 +34,10 @@ import turtlelab.node.state.mvcc.Operation;
 final class MaintenanceClusterIT {
     private static final String CHECKED = "--experimental-corrupt-check-time=200ms";
 
-    private static final String WRONG =
-            "\"reason\":\"ALARM CORRUPT: the data of this member differ";
+    private static final String WRONG = "\"reason\":\"ALARM CORRUPT: the data of this member differ";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final Closer running = new Closer();
 
@@ -55,27 +55,15 @@ final class MaintenanceClusterIT {
         eventually(() -> second.node().replica().state().kv().revision() == 2);
         second.close();
         DamagedState.damage(second.directory());
-        assertThatThrownBy(
-                        () ->
-                                second.start(
-                                        list(nodes), "--experimental-initial-corrupt-check=true"))
+        assertThatThrownBy(() -> second.start(list(nodes), "--experimental-initial-corrupt-check=true"))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("found data inconsistency with peers");
         second.start(list(nodes), CHECKED);
         var alarm = new RaisedAlarm(id, Alarm.CORRUPT);
-        eventually(
-                () ->
-                        nodes.stream()
-                                .allMatch(
-                                        node ->
-                                                node.node()
-                                                        .replica()
-                                                        .state()
-                                                        .alarms()
-                                                        .contains(alarm)));
+        eventually(() -> nodes.stream()
+                .allMatch(node -> node.node().replica().state().alarms().contains(alarm)));
         assertThat(nodes.getFirst().node().replica().state().alarms()).containsExactly(alarm);
-        assertThat(put(nodes.getFirst(), "k"))
-                .isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
+        assertThat(put(nodes.getFirst(), "k")).isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
         assertRefusesReads(second);
 
         second.close();
@@ -99,15 +87,12 @@ final class MaintenanceClusterIT {
         eventually(() -> third.state().kv().revision() == 2);
         var status = third.status();
         var again = CommandCodec.encode(new ProposalId(third.self(), 1), putting("k"));
-        var position =
-                new RaftEntry(status.appliedIndex(), status.term(), EntryKind.COMMAND, again);
+        var position = new RaftEntry(status.appliedIndex(), status.term(), EntryKind.COMMAND, again);
         ((StateMachine) third).apply(position);
         // The first write may have been compared already, and an idle cluster compares no more.
         eventually(() -> third.execute(putting("next")).join() instanceof Outcome.Applied);
-        eventually(
-                () ->
-                        nodes.getFirst().node().replica().state().alarms().stream()
-                                .anyMatch(alarm -> alarm.member().equals(third.self())));
+        eventually(() -> nodes.getFirst().node().replica().state().alarms().stream()
+                .anyMatch(alarm -> alarm.member().equals(third.self())));
         assertRefusesReads(nodes.getLast());
     }
 
@@ -156,10 +141,9 @@ final class MaintenanceClusterIT {
     }
 
     private List<TestNode> start(int network, String... more) throws Exception {
-        var nodes =
-                IntStream.rangeClosed(1, 3)
-                        .mapToObj(i -> running.add(new TestNode(directory, network, i)))
-                        .toList();
+        var nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(i -> running.add(new TestNode(directory, network, i)))
+                .toList();
         for (var node : nodes) {
             node.start(list(nodes), more);
         }

@@ -28,7 +28,8 @@ import turtlelab.node.member.MemberService.Response;
 /** Integration tests of full nodes over loopback. */
 @StartsCluster
 final class NodeClusterIT {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final Closer running = new Closer();
 
@@ -53,8 +54,7 @@ final class NodeClusterIT {
             assertThat(node.put(node.name(), "v-" + node.name())).isTrue();
         }
         for (var node : nodes) {
-            assertThat(node.get("n1") + node.get("n2") + node.get("n3"))
-                    .contains("v-n1", "v-n2", "v-n3");
+            assertThat(node.get("n1") + node.get("n2") + node.get("n3")).contains("v-n1", "v-n2", "v-n3");
         }
     }
 
@@ -96,8 +96,7 @@ final class NodeClusterIT {
         var second = running.add(new TestNode(directory, 13, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Response.Changed.class);
-        eventually(
-                () -> !first.healthy()); // the response may arrive before Raft's own count changes
+        eventually(() -> !first.healthy()); // the response may arrive before Raft's own count changes
 
         second.start(first.entry() + "," + second.entry(), "--initial-cluster-state=existing");
         eventually(second::healthy);
@@ -126,10 +125,8 @@ final class NodeClusterIT {
     void aWipedMemberMayNotReuseItsIdentity() throws Exception {
         var nodes = start(15, 3);
         var wiped = nodes.getLast();
-        eventually(
-                () ->
-                        nodes.getFirst().node().members().list().list().stream()
-                                .allMatch(member -> !member.clientUrls().isEmpty()));
+        eventually(() -> nodes.getFirst().node().members().list().list().stream()
+                .allMatch(member -> !member.clientUrls().isEmpty()));
         wiped.close();
         wipe(wiped.directory());
         assertThatThrownBy(() -> wiped.start(list(nodes)))
@@ -177,7 +174,8 @@ final class NodeClusterIT {
     }
 
     private List<TestNode> start(int network, int count) throws Exception {
-        var nodes = IntStream.rangeClosed(1, count).mapToObj(i -> node(network, i)).toList();
+        var nodes =
+                IntStream.rangeClosed(1, count).mapToObj(i -> node(network, i)).toList();
         for (var node : nodes) {
             node.start(list(nodes));
         }
@@ -201,26 +199,23 @@ final class NodeClusterIT {
 
     private static TestNode leader(List<TestNode> nodes) {
         return nodes.stream()
-                .filter(
-                        node -> {
-                            var status = node.node().replica().status();
-                            return status.leader().equals(status.self());
-                        })
+                .filter(node -> {
+                    var status = node.node().replica().status();
+                    return status.leader().equals(status.self());
+                })
                 .findFirst()
                 .orElseThrow();
     }
 
     private static void wipe(Path directory) throws IOException {
         try (var files = Files.walk(directory)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(
-                            file -> {
-                                try {
-                                    Files.delete(file);
-                                } catch (IOException e) {
-                                    throw new UncheckedIOException(e);
-                                }
-                            });
+            files.sorted(Comparator.reverseOrder()).forEach(file -> {
+                try {
+                    Files.delete(file);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
     }
 }

@@ -19,11 +19,13 @@ import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.grpc.KeepalivePolicy;
 
 final class NodeConfigTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aRestoredMemberNeedsNoAdvertisedPeerUrl() throws Exception {
-        Files.createFile(Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
+        Files.createFile(
+                Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
 
         var config = config("--data-dir=" + directory, "--listen-peer-urls=http://0.0.0.0:2380");
 
@@ -43,16 +45,10 @@ final class NodeConfigTest {
         assertThat(config.bootstrap().list().token()).isEqualTo("etcd-cluster");
         assertThat(config.bootstrap().existing()).isFalse();
         assertThat(config.behaviour().timing())
-                .isEqualTo(
-                        new NodeConfig.Timing(
-                                Duration.ofMillis(100),
-                                Duration.ofSeconds(1),
-                                100_000,
-                                Duration.ofMinutes(10)));
+                .isEqualTo(new NodeConfig.Timing(
+                        Duration.ofMillis(100), Duration.ofSeconds(1), 100_000, Duration.ofMinutes(10)));
         assertThat(config.behaviour().limits())
-                .isEqualTo(
-                        new NodeConfig.Limits(
-                                128, 1_572_864, Integer.MAX_VALUE, 1, KeepalivePolicy.STANDARD));
+                .isEqualTo(new NodeConfig.Limits(128, 1_572_864, Integer.MAX_VALUE, 1, KeepalivePolicy.STANDARD));
         assertThat(config.behaviour().enableV2()).isTrue();
         assertThat(config.behaviour().strictReconfigCheck()).isTrue();
     }
@@ -60,14 +56,9 @@ final class NodeConfigTest {
     @Test
     void flagsSetTheKeepaliveIntervals() throws ConfigException {
         var config =
-                config(
-                        "--grpc-keepalive-min-time=1s",
-                        "--grpc-keepalive-interval=0",
-                        "--grpc-keepalive-timeout=300ms");
+                config("--grpc-keepalive-min-time=1s", "--grpc-keepalive-interval=0", "--grpc-keepalive-timeout=300ms");
         assertThat(config.behaviour().limits().pings())
-                .isEqualTo(
-                        new KeepalivePolicy(
-                                Duration.ofSeconds(1), Duration.ZERO, Duration.ofMillis(300)));
+                .isEqualTo(new KeepalivePolicy(Duration.ofSeconds(1), Duration.ZERO, Duration.ofMillis(300)));
     }
 
     @Test
@@ -80,9 +71,7 @@ final class NodeConfigTest {
     @Test
     void theFileOfTheFirstSeedIsRead() throws Exception {
         var file = directory.resolve("turtled.conf");
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 # turtle1
                 ETCD_DATA_DIR="/var/lib/etcd/default.etcd"
                 ETCD_LISTEN_PEER_URLS="http://10.0.0.2:2380"
@@ -97,8 +86,7 @@ final class NodeConfigTest {
         var config = config("--env-file", file.toString());
         assertThat(config.name()).isEqualTo("turtle1");
         assertThat(config.directories().data()).isEqualTo(Path.of("/var/lib/etcd/default.etcd"));
-        assertThat(config.urls().listenClient())
-                .hasToString("http://10.0.0.2:2379,http://localhost:2379");
+        assertThat(config.urls().listenClient()).hasToString("http://10.0.0.2:2379,http://localhost:2379");
         assertThat(config.urls().advertiseClient()).hasToString("http://10.0.0.2:2379");
         assertThat(config.bootstrap().list().text())
                 .isEqualTo("turtle1=http://10.0.0.2:2380,turtle2=http://10.0.0.3:2380");
@@ -111,8 +99,7 @@ final class NodeConfigTest {
             value = {
                 "--listen-client-urls=http://127.0.0.1:1|--advertise-client-urls is required when"
                         + " --listen-client-urls is set explicitly",
-                "--listen-peer-urls=http://example.com:1|"
-                        + "expected IP in URL for binding (http://example.com:1)",
+                "--listen-peer-urls=http://example.com:1|" + "expected IP in URL for binding (http://example.com:1)",
                 "--listen-peer-urls=http://:1|expected IP in URL for binding (http://:1)",
                 "--election-timeout=300|--election-timeout[300ms] should be at least as 5 times as"
                         + " --heartbeat-interval[100ms]",
@@ -127,16 +114,14 @@ final class NodeConfigTest {
                 "--listen-client-urls=https://127.0.0.1:1 --advertise-client-urls=https://h:1|"
                         + "TLS key/cert (--cert-file, --key-file) must be provided for client url"
                         + " https://127.0.0.1:1 with HTTPS scheme",
-                "--listen-peer-urls=http://0.0.0.0:2380|"
-                        + "--initial-advertise-peer-urls is required",
+                "--listen-peer-urls=http://0.0.0.0:2380|" + "--initial-advertise-peer-urls is required",
                 "--listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=|"
                         + "--advertise-client-urls must not be empty when --listen-client-urls"
                         + " listens on every address (http://0.0.0.0:2379)",
                 "--discovery=ftp://a/b|discovery url must use http or https scheme",
                 "--discovery=http://a|invalid discovery url \"http://a\"",
                 "--discovery-srv-expect=3|--discovery-srv-expect without --discovery-srv",
-                "--discovery-srv=a.b --discovery-srv-expect=100|--discovery-srv-expect: use 1 to"
-                        + " 99",
+                "--discovery-srv=a.b --discovery-srv-expect=100|--discovery-srv-expect: use 1 to" + " 99",
                 "--dns-server=h:99999|--dns-server: \"h:99999\" is not host:port",
                 "--listen-peer-urls=|--listen-peer-urls must name at least one URL",
                 "--log-level=loud|unknown log-level \"loud\"",

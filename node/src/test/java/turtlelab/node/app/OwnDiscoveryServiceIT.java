@@ -28,7 +28,9 @@ import turtlelab.common.fixture.TestFork;
 class OwnDiscoveryServiceIT {
     private static final int SERVICE = 100;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<TestNode> nodes = new ArrayList<>();
@@ -55,10 +57,9 @@ class OwnDiscoveryServiceIT {
     @Test
     void threeTurtledNodesFindEachOther() throws Exception {
         var three = IntStream.rangeClosed(1, 3).mapToObj(this::node).toList();
-        var starts =
-                three.stream()
-                        .map(node -> (Callable<TestNode>) () -> node.start("", flag()))
-                        .toList();
+        var starts = three.stream()
+                .map(node -> (Callable<TestNode>) () -> node.start("", flag()))
+                .toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var started : threads.invokeAll(starts)) {
                 started.get();

@@ -12,7 +12,8 @@ final class QuotaIT {
     private static final String FULL = "etcdserver: mvcc: database space exceeded";
     private static final String KIBIBYTES = "A".repeat(40_000);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aFullStoreTakesNoMoreUntilItIsCompactedDefragmentedAndDisarmed() throws Exception {

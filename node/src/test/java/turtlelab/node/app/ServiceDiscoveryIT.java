@@ -35,16 +35,16 @@ class ServiceDiscoveryIT {
     private static final String CLIENT = "http://" + HOST + ":2379";
     private static final String PEER = "http://" + HOST + ":2380";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final List<TestNode> nodes = new ArrayList<>();
     private ServerProcess etcd;
 
     @BeforeEach
     void startTheService() throws Exception {
-        etcd =
-                ServerProcess.startEtcd(
-                        folder, "service", HOST, "--initial-cluster=service=" + PEER);
+        etcd = ServerProcess.startEtcd(folder, "service", HOST, "--initial-cluster=service=" + PEER);
         etcd.awaitHealthy(CLIENT);
     }
 
@@ -59,11 +59,10 @@ class ServiceDiscoveryIT {
     }
 
     private void put(String key, String value) throws IOException, InterruptedException {
-        var request =
-                HttpRequest.newBuilder(URI.create(CLIENT + "/v2/keys" + key))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .PUT(BodyPublishers.ofString("value=" + value))
-                        .build();
+        var request = HttpRequest.newBuilder(URI.create(CLIENT + "/v2/keys" + key))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(BodyPublishers.ofString("value=" + value))
+                .build();
         assertThat(http.send(request, BodyHandlers.ofString()).statusCode()).isLessThan(300);
     }
 
@@ -87,8 +86,7 @@ class ServiceDiscoveryIT {
 
         assertThatThrownBy(() -> node(4).start("", token))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageContaining(
-                        "failed to join discovery cluster (discovery: cluster is full)")
+                .hasMessageContaining("failed to join discovery cluster (discovery: cluster is full)")
                 .hasMessageContaining("please generate a new discovery token");
 
         nodes.getFirst().close();
@@ -124,7 +122,8 @@ class ServiceDiscoveryIT {
         startTogether(2, flags);
         assertThat(keys.under("/_etcd/registry/lab7/members/"))
                 .extracting(RemoteKeySpace.Item::value)
-                .containsExactlyInAnyOrder(nodes.getFirst().entry(), nodes.getLast().entry());
+                .containsExactlyInAnyOrder(
+                        nodes.getFirst().entry(), nodes.getLast().entry());
         assertThatThrownBy(() -> node(3).start("", flags))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("(discovery: cluster is full)");
@@ -141,8 +140,7 @@ class ServiceDiscoveryIT {
         var wiped = new TestNode(folder.resolve("other"), 60, 1);
         assertThatThrownBy(() -> wiped.start("", token))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageStartingWith(
-                        "member \"n1\" has previously registered with discovery service token")
+                .hasMessageStartingWith("member \"n1\" has previously registered with discovery service token")
                 .hasMessageContaining("or use a new discovery token");
     }
 

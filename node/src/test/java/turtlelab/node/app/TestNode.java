@@ -116,10 +116,9 @@ public final class TestNode implements AutoCloseable {
 
     /** Whether the write was acknowledged. */
     public boolean put(String key, String value) throws IOException, InterruptedException {
-        var request =
-                request("/v2/keys/" + key)
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .PUT(HttpRequest.BodyPublishers.ofString("value=" + value));
+        var request = request("/v2/keys/" + key)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(HttpRequest.BodyPublishers.ofString("value=" + value));
         var status = send(request).statusCode();
         return status == 200 || status == 201;
     }
@@ -150,8 +149,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    public Optional<String> header(String path, String name)
-            throws IOException, InterruptedException {
+    public Optional<String> header(String path, String name) throws IOException, InterruptedException {
         return send(request(path).GET()).headers().firstValue(name);
     }
 
@@ -169,8 +167,7 @@ public final class TestNode implements AutoCloseable {
                 .timeout(TestTimeouts.ofSeconds(30));
     }
 
-    private static HttpResponse<String> send(HttpRequest.Builder request)
-            throws IOException, InterruptedException {
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -20,7 +20,8 @@ import turtlelab.node.app.systemd.NotifySocket;
 
 /** Tests that need a real process: exit codes, signals, crashes. */
 final class TurtledProcessIT {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aNodeSurvivesSigkillWithEverythingAcknowledgedAndExitsOnSigterm() throws Exception {
@@ -38,8 +39,7 @@ final class TurtledProcessIT {
             for (int i = 0; i < 50; i++) {
                 assertThat(node.get("k" + i)).contains("\"v" + i + "\"");
             }
-            assertThat(second.output())
-                    .contains("the server is already initialized as member before");
+            assertThat(second.output()).contains("the server is already initialized as member before");
             try (var third = start(node.flags(node.entry()))) {
                 assertThat(third.exitWithin(20)).isEqualTo(1);
                 assertThat(third.output()).contains("holds the file lock");
@@ -57,17 +57,12 @@ final class TurtledProcessIT {
         var node = new TestNode(directory, 29, 1);
         var all = node.entry() + ",other=http://" + TestFork.address(29, 9) + ":2380";
         try (var socket = NotifySocket.in(directory);
-                var process =
-                        ServerProcess.startTurtled(
-                                directory.resolve("notify.log"),
-                                Map.of("NOTIFY_SOCKET", directory.resolve("notify").toString()),
-                                node.flags(all))) {
+                var process = ServerProcess.startTurtled(
+                        directory.resolve("notify.log"),
+                        Map.of("NOTIFY_SOCKET", directory.resolve("notify").toString()),
+                        node.flags(all))) {
             assertThat(socket.next())
-                    .isEqualTo(
-                            "READY=1\nSTATUS=serving clients on "
-                                    + "http://"
-                                    + node.host()
-                                    + ":2379");
+                    .isEqualTo("READY=1\nSTATUS=serving clients on " + "http://" + node.host() + ":2379");
             assertThat(node.healthy()).isFalse();
             process.stop();
             assertThat(socket.next()).isEqualTo("STOPPING=1");
@@ -80,23 +75,18 @@ final class TurtledProcessIT {
         try (var unknown = start(List.of("--bogus"));
                 var unnamed = start(List.of("--name=x1", "--initial-cluster=a=http://h:1"))) {
             assertThat(unknown.exitWithin(20)).isEqualTo(2);
-            assertThat(unknown.output())
-                    .contains("flag provided but not defined: -bogus", "Usage:");
+            assertThat(unknown.output()).contains("flag provided but not defined: -bogus", "Usage:");
             assertThat(unnamed.exitWithin(20)).isEqualTo(1);
             assertThat(unnamed.output())
-                    .contains(
-                            "couldn't find local name \"x1\" in the initial cluster configuration");
+                    .contains("couldn't find local name \"x1\" in the initial cluster configuration");
         }
     }
 
     @Test
     void versionAndHelpWorkAsCommands() throws Exception {
         var none = Map.<String, String>of();
-        try (var version =
-                        ServerProcess.startTurtled(
-                                directory.resolve("v"), none, List.of("version"));
-                var help =
-                        ServerProcess.startTurtled(directory.resolve("h"), none, List.of("help"))) {
+        try (var version = ServerProcess.startTurtled(directory.resolve("v"), none, List.of("version"));
+                var help = ServerProcess.startTurtled(directory.resolve("h"), none, List.of("help"))) {
             assertThat(version.exitWithin(20)).isZero();
             assertThat(version.output()).contains("etcd Version: 3.5.");
             assertThat(help.exitWithin(20)).isZero();
@@ -107,8 +97,7 @@ final class TurtledProcessIT {
     @Test
     void aConflictBetweenFlagAndEnvironmentIsFatal() throws Exception {
         var log = directory.resolve("conflict.log");
-        try (var node =
-                ServerProcess.startTurtled(log, Map.of("ETCD_NAME", "y"), List.of("--name", "x"))) {
+        try (var node = ServerProcess.startTurtled(log, Map.of("ETCD_NAME", "y"), List.of("--name", "x"))) {
             assertThat(node.exitWithin(20)).isEqualTo(1);
             assertThat(node.output()).contains("conflicting environment variable \"ETCD_NAME\"");
         }
@@ -122,10 +111,7 @@ final class TurtledProcessIT {
             try (var refused = start(node.flags(node.entry()))) {
                 assertThat(refused.exitWithin(20)).isEqualTo(1);
                 assertThat(refused.output())
-                        .contains(
-                                "listen tcp "
-                                        + TestFork.address(31, 1)
-                                        + ":2379: bind: address already in use");
+                        .contains("listen tcp " + TestFork.address(31, 1) + ":2379: bind: address already in use");
             }
         }
     }

@@ -25,7 +25,8 @@ import turtlelab.node.http.v2.RawHttp;
 final class V2ClusterIT {
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Closer running = new Closer();
 
@@ -93,10 +94,9 @@ final class V2ClusterIT {
 
     @Test
     void aSnapshotCarriesUsersRolesAndHistory() throws Exception {
-        var nodes =
-                IntStream.rangeClosed(1, 3)
-                        .mapToObj(number -> running.add(new TestNode(directory, 83, number)))
-                        .toList();
+        var nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> running.add(new TestNode(directory, 83, number)))
+                .toList();
         var cluster = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {
             node.start(cluster, "--snapshot-count=20", "--bcrypt-cost=4");
@@ -126,17 +126,11 @@ final class V2ClusterIT {
         ok(put(node, "/v2/keys/a/k", "value=new", FORM));
         ok(put(node, "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"r\"}"));
         ok(put(node, "/v2/auth/roles/guest", "{\"role\":\"guest\"}"));
-        ok(
-                put(
-                        node,
-                        "/v2/auth/roles/a",
-                        "{\"role\":\"a\",\"permissions\":"
-                                + "{\"kv\":{\"read\":[\"/a/*\"],\"write\":[\"/a/*\"]}}}"));
-        ok(
-                put(
-                        node,
-                        "/v2/auth/users/ann",
-                        "{\"user\":\"ann\",\"password\":\"a\",\"roles\":[\"a\"]}"));
+        ok(put(
+                node,
+                "/v2/auth/roles/a",
+                "{\"role\":\"a\",\"permissions\":" + "{\"kv\":{\"read\":[\"/a/*\"],\"write\":[\"/a/*\"]}}}"));
+        ok(put(node, "/v2/auth/users/ann", "{\"user\":\"ann\",\"password\":\"a\",\"roles\":[\"a\"]}"));
         ok(put(node, "/v2/auth/enable", ""));
     }
 
@@ -152,9 +146,8 @@ final class V2ClusterIT {
         var first = get(node, "/v2/keys/a/k?wait=true&waitIndex=1", basic("root:r"));
         assertThat(first.body()).contains("\"value\":\"old\"");
         long next = Long.parseLong(first.body().replaceAll(".*createdIndex\":(\\d+).*\\s", "$1"));
-        assertThat(
-                        get(node, "/v2/keys/a/k?wait=true&waitIndex=" + (next + 1), basic("ann:a"))
-                                .body())
+        assertThat(get(node, "/v2/keys/a/k?wait=true&waitIndex=" + (next + 1), basic("ann:a"))
+                        .body())
                 .contains("\"value\":\"new\"", "\"prevNode\"");
     }
 
@@ -163,13 +156,11 @@ final class V2ClusterIT {
         return Long.parseLong(reply.headers().get("x-etcd-index"));
     }
 
-    private static RawHttp.Reply get(TestNode node, String target, String... headers)
-            throws IOException {
+    private static RawHttp.Reply get(TestNode node, String target, String... headers) throws IOException {
         return http(node).send(new RawHttp.Request("GET", target, List.of(headers), ""));
     }
 
-    private static RawHttp.Reply put(TestNode node, String target, String body, String... headers)
-            throws IOException {
+    private static RawHttp.Reply put(TestNode node, String target, String body, String... headers) throws IOException {
         return http(node).send(new RawHttp.Request("PUT", target, List.of(headers), body));
     }
 

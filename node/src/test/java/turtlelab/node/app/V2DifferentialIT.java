@@ -24,19 +24,10 @@ import turtlelab.node.http.v2.RawHttp;
  */
 final class V2DifferentialIT {
     private static final List<String> SCRIPTS =
-            List.of(
-                    "keys",
-                    "parameters",
-                    "forms",
-                    "paths",
-                    "members",
-                    "stats",
-                    "auth",
-                    "waiting",
-                    "odd",
-                    "different");
+            List.of("keys", "parameters", "forms", "paths", "members", "stats", "auth", "waiting", "odd", "different");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @FieldSource("SCRIPTS")
@@ -75,13 +66,12 @@ final class V2DifferentialIT {
     private String onTurtled(HttpScript script) throws Exception {
         var turtle = new TestNode(folder, 80, 1);
         // Uses etcd's default names and addresses, so that the IDs are the same.
-        var flags =
-                new String[] {
-                    "--name=default",
-                    "--bcrypt-cost=4",
-                    "--initial-advertise-peer-urls=http://localhost:2380",
-                    "--advertise-client-urls=http://localhost:2379"
-                };
+        var flags = new String[] {
+            "--name=default",
+            "--bcrypt-cost=4",
+            "--initial-advertise-peer-urls=http://localhost:2380",
+            "--advertise-client-urls=http://localhost:2379"
+        };
         try (var node = turtle.start("default=http://localhost:2380", flags)) {
             var http = new RawHttp(new InetSocketAddress(turtle.host(), 2379));
             http.awaitFreshStart();

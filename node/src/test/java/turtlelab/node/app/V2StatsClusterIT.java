@@ -19,21 +19,22 @@ import turtlelab.node.base.Closer;
 final class V2StatsClusterIT {
     private static final int WRITES = 20;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void theStatisticsMatchWhatHappened() throws Exception {
         try (var running = new Closer()) {
-            var nodes =
-                    IntStream.rangeClosed(1, 3)
-                            .mapToObj(number -> new TestNode(directory, 81, number))
-                            .toList();
+            var nodes = IntStream.rangeClosed(1, 3)
+                    .mapToObj(number -> new TestNode(directory, 81, number))
+                    .toList();
             var cluster = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
             for (var node : nodes) {
                 running.add(node.start(cluster));
             }
             eventually(() -> nodes.stream().allMatch(TestNode::healthy));
-            var leader = nodes.stream().filter(V2StatsClusterIT::leads).findFirst().orElseThrow();
+            var leader =
+                    nodes.stream().filter(V2StatsClusterIT::leads).findFirst().orElseThrow();
             for (int i = 0; i < WRITES; i++) {
                 assertThat(leader.put("k", "v" + i)).isTrue();
             }

@@ -21,20 +21,19 @@ class ArchitectureTest implements LayeringRules {
 
     private static final String NODE = "turtlelab.node.";
 
-    private static final PackageLayers LAYERS =
-            PackageLayers.of(
-                    NODE,
-                    List.of("app"),
-                    List.of("http", "labcontrol"),
-                    List.of("grpc"),
-                    List.of("listener"),
-                    List.of("transport"),
-                    List.of("discovery", "tls"),
-                    List.of("member", "lease", "watch", "auth", "maintenance", "auto", "snapshot"),
-                    List.of("replica"),
-                    List.of("state", "consensus"),
-                    List.of("storage", "bolt"),
-                    List.of("base"));
+    private static final PackageLayers LAYERS = PackageLayers.of(
+            NODE,
+            List.of("app"),
+            List.of("http", "labcontrol"),
+            List.of("grpc"),
+            List.of("listener"),
+            List.of("transport"),
+            List.of("discovery", "tls"),
+            List.of("member", "lease", "watch", "auth", "maintenance", "auto", "snapshot"),
+            List.of("replica"),
+            List.of("state", "consensus"),
+            List.of("storage", "bolt"),
+            List.of("base"));
 
     private static final JavaClasses CLASSES = LAYERS.classes();
 
@@ -99,10 +98,9 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void aLibraryUsedByTheWrongPackageIsFound() {
-        assertThat(
-                        LAYERS.only(List.of("storage"), NODE + "base..")
-                                .evaluate(CLASSES)
-                                .hasViolation())
+        assertThat(LAYERS.only(List.of("storage"), NODE + "base..")
+                        .evaluate(CLASSES)
+                        .hasViolation())
                 .isTrue();
     }
 

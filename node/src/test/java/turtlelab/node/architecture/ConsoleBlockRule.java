@@ -13,8 +13,7 @@ final class ConsoleBlockRule {
 
     private static final Pattern PAGE = Pattern.compile("README\\.md|docs/(?!.*decisions/).+\\.md");
     private static final Pattern FENCE = Pattern.compile("\\s*(`{3,}|~{3,})\\s*([^\\s`]*).*");
-    private static final Set<String> SHELLS =
-            Set.of("sh", "bash", "shell", "zsh", "shell-session", "sh-session");
+    private static final Set<String> SHELLS = Set.of("sh", "bash", "shell", "zsh", "shell-session", "sh-session");
 
     private ConsoleBlockRule() {}
 

@@ -12,18 +12,14 @@ import java.util.regex.Pattern;
  */
 final class InterruptRule {
 
-    private static final Pattern INTERRUPT =
-            Pattern.compile(
-                    "(?<!currentThread\\(\\))(?:\\.|::)\\s*(?:interrupt|shutdownNow)\\b"
-                            + "|\\bcancel\\(true\\)");
+    private static final Pattern INTERRUPT = Pattern.compile(
+            "(?<!currentThread\\(\\))(?:\\.|::)\\s*(?:interrupt|shutdownNow)\\b" + "|\\bcancel\\(true\\)");
 
     /** The files that may interrupt once, with the reason it is safe. */
-    private static final Map<String, String> ALLOWED =
-            Map.of(
-                    "grpc/server/RpcServer.java", "gRPC ends connections, and interrupts nobody",
-                    "grpc/aot/TrainingLoad.java", "gRPC ends connections, and interrupts nobody",
-                    "http/gateway/StreamRequestReader.java",
-                            "only while the thread waits for its client");
+    private static final Map<String, String> ALLOWED = Map.of(
+            "grpc/server/RpcServer.java", "gRPC ends connections, and interrupts nobody",
+            "grpc/aot/TrainingLoad.java", "gRPC ends connections, and interrupts nobody",
+            "http/gateway/StreamRequestReader.java", "only while the thread waits for its client");
 
     private InterruptRule() {}
 

@@ -11,22 +11,26 @@ class InterruptRuleTest {
     void interruptingAnotherThreadIsReported() {
         assertThat(InterruptRule.check(main("\nthread.interrupt();")))
                 .hasToString("[" + MAIN + "A.java:2: interrupts a thread that may read the store]");
-        assertThat(InterruptRule.check(main("threads.forEach(Thread::interrupt);"))).hasSize(1);
+        assertThat(InterruptRule.check(main("threads.forEach(Thread::interrupt);")))
+                .hasSize(1);
         assertThat(InterruptRule.check(main("pool\n        .shutdownNow();"))).hasSize(1);
         assertThat(InterruptRule.check(main("task.cancel(true);"))).hasSize(1);
     }
 
     @Test
     void restoringTheInterruptFlagOrStoppingGracefullyIsAllowed() {
-        assertThat(InterruptRule.check(main("Thread.currentThread().interrupt();"))).isEmpty();
-        assertThat(InterruptRule.check(main("pool.shutdown(); // no shutdownNow()"))).isEmpty();
+        assertThat(InterruptRule.check(main("Thread.currentThread().interrupt();")))
+                .isEmpty();
+        assertThat(InterruptRule.check(main("pool.shutdown(); // no shutdownNow()")))
+                .isEmpty();
         assertThat(InterruptRule.check(main("if (Thread.interrupted()) {}"))).isEmpty();
     }
 
     @Test
     void anExemptionCoversOnlyOneInterrupt() {
         var path = MAIN + "http/gateway/StreamRequestReader.java";
-        assertThat(InterruptRule.check(new SourceFile(path, "reader.interrupt();"))).isEmpty();
+        assertThat(InterruptRule.check(new SourceFile(path, "reader.interrupt();")))
+                .isEmpty();
         assertThat(InterruptRule.check(new SourceFile(path, "a.interrupt(); b.interrupt();")))
                 .hasSize(2);
     }

@@ -39,8 +39,7 @@ final class JavaText {
     /** A backslash escapes the next character, including a quote. */
     private int afterQuoted(String quote) {
         var next = at + quote.length();
-        while (next < text.length() && !text.startsWith(quote, next))
-            next += text.charAt(next) == '\\' ? 2 : 1;
+        while (next < text.length() && !text.startsWith(quote, next)) next += text.charAt(next) == '\\' ? 2 : 1;
         return next + quote.length();
     }
 

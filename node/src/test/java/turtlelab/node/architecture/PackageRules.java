@@ -18,11 +18,10 @@ final class PackageRules {
 
     /** A test package may rely on the package-info of the main package with the same name. */
     static List<RuleViolation> documented(List<SourceFile> sources) {
-        var documented =
-                sources.stream()
-                        .filter(PackageRules::isPackageInfo)
-                        .map(source -> nameOf(source.path().getParent()))
-                        .collect(toSet());
+        var documented = sources.stream()
+                .filter(PackageRules::isPackageInfo)
+                .map(source -> nameOf(source.path().getParent()))
+                .collect(toSet());
         return packages(sources).keySet().stream()
                 .filter(folder -> !documented.contains(nameOf(folder)))
                 .map(folder -> new RuleViolation(folder, 1, "no " + PACKAGE_INFO))

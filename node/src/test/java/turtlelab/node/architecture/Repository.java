@@ -15,8 +15,7 @@ import java.util.Set;
 /** The working tree this test runs in: all modules, without what builds and labs leave behind. */
 public record Repository(Path root) {
 
-    private static final Set<String> EXCLUDED =
-            Set.of(".git", ".lab", ".vagrant", ".idea", "target");
+    private static final Set<String> EXCLUDED = Set.of(".git", ".lab", ".vagrant", ".idea", "target");
 
     /** Looks upwards from the current folder; Maven runs tests in the module's. */
     public static Repository ofThisTest() {
@@ -41,25 +40,21 @@ public record Repository(Path root) {
     /** Every text file but Maven's own wrapper. */
     List<SourceFile> sources() throws IOException {
         var sources = new ArrayList<SourceFile>();
-        Files.walkFileTree(
-                root,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path folder, BasicFileAttributes unused) {
-                        return EXCLUDED.contains(folder.getFileName().toString())
-                                        || folder.getFileName().toString().startsWith(".lab-")
-                                ? FileVisitResult.SKIP_SUBTREE
-                                : FileVisitResult.CONTINUE;
-                    }
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes unused) {
+                return EXCLUDED.contains(folder.getFileName().toString())
+                                || folder.getFileName().toString().startsWith(".lab-")
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
 
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                            throws IOException {
-                        if (attributes.isRegularFile() && !isWrapper(file)) add(file, sources);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (attributes.isRegularFile() && !isWrapper(file)) add(file, sources);
+                return FileVisitResult.CONTINUE;
+            }
+        });
         return sources;
     }
 

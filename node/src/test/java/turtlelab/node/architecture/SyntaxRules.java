@@ -29,21 +29,14 @@ final class SyntaxRules {
     /** All rules for all sources at once: every file is parsed only once, by one parser. */
     static List<RuleViolation> check(List<SourceFile> sources) {
         var texts = new LinkedHashMap<URI, Text>();
-        sources.stream()
-                .filter(SourceFile::isJava)
-                .map(Text::new)
-                .forEach(text -> texts.put(text.toUri(), text));
+        sources.stream().filter(SourceFile::isJava).map(Text::new).forEach(text -> texts.put(text.toUri(), text));
         var findings = new ArrayList<RuleViolation>();
         var javac = ToolProvider.getSystemJavaCompiler();
         var options = List.of("-proc:none");
         var task = (JavacTask) javac.getTask(null, null, _ -> {}, options, null, texts.values());
         try {
             for (var unit : task.parse())
-                new Scanner(
-                                texts.get(unit.getSourceFile().toUri()).source,
-                                unit,
-                                Trees.instance(task),
-                                findings)
+                new Scanner(texts.get(unit.getSourceFile().toUri()).source, unit, Trees.instance(task), findings)
                         .scan(unit, null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -72,11 +65,7 @@ final class SyntaxRules {
         private final Trees trees;
         private final List<RuleViolation> findings;
 
-        Scanner(
-                SourceFile source,
-                CompilationUnitTree unit,
-                Trees trees,
-                List<RuleViolation> findings) {
+        Scanner(SourceFile source, CompilationUnitTree unit, Trees trees, List<RuleViolation> findings) {
             this.source = source;
             this.unit = unit;
             this.trees = trees;
@@ -87,20 +76,16 @@ final class SyntaxRules {
         public Void visitMethod(MethodTree method, Void unused) {
             if (method.getBody() != null) {
                 var lines = lineOf(end(method)) - lineOf(start(method)) + 1;
-                if (lines > MAX_METHOD_LINES)
-                    report(method, method.getName() + " has " + lines + " lines");
+                if (lines > MAX_METHOD_LINES) report(method, method.getName() + " has " + lines + " lines");
                 if (isStep(method) && method.getBody().getStatements().isEmpty())
-                    report(
-                            method,
-                            method.getName() + " is an empty step: it passes and proves nothing");
+                    report(method, method.getName() + " is an empty step: it passes and proves nothing");
             }
             return super.visitMethod(method, null);
         }
 
         @Override
         public Void visitAnnotation(AnnotationTree annotation, Void unused) {
-            if (nameOf(annotation).equals("Disabled"))
-                report(annotation, "a disabled test is a promise nobody keeps");
+            if (nameOf(annotation).equals("Disabled")) report(annotation, "a disabled test is a promise nobody keeps");
             return super.visitAnnotation(annotation, null);
         }
 

@@ -16,14 +16,17 @@ class SyntaxRulesTest {
 
     @Test
     void anEmptyStepIsFound() {
-        assertThat(check("class A { @When(\"x\") public void cut() { /* later */ } }")).hasSize(1);
-        assertThat(check("class A { @When(\"x\") public void cut() { lab.cut(); } }")).isEmpty();
+        assertThat(check("class A { @When(\"x\") public void cut() { /* later */ } }"))
+                .hasSize(1);
+        assertThat(check("class A { @When(\"x\") public void cut() { lab.cut(); } }"))
+                .isEmpty();
         assertThat(check("class A { public void cut() {} }")).isEmpty();
     }
 
     @Test
     void aDisabledTestIsFound() {
-        assertThat(check("class A { @Test @Disabled(\"flaky\") void f() { g(); } }")).hasSize(1);
+        assertThat(check("class A { @Test @Disabled(\"flaky\") void f() { g(); } }"))
+                .hasSize(1);
         assertThat(check("@org.junit.jupiter.api.Disabled class A {}")).hasSize(1);
         assertThat(check("class A { @Test void disabled() { g(); } }")).isEmpty();
     }

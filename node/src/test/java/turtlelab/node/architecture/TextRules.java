@@ -8,40 +8,33 @@ import java.util.regex.Pattern;
 final class TextRules {
 
     static final int MAX_LINES = 400;
-    static final int MAX_COLUMNS = 100;
+    static final int MAX_COLUMNS = 120;
 
     /** Direct use of a clock, sleep or randomness that should be injected. */
-    private static final Pattern NOT_INJECTED =
-            Pattern.compile(
-                    "System\\.currentTimeMillis|System\\.nanoTime|Thread\\.sleep"
-                            + "|new Random\\(|Math\\.random");
+    private static final Pattern NOT_INJECTED = Pattern.compile(
+            "System\\.currentTimeMillis|System\\.nanoTime|Thread\\.sleep" + "|new Random\\(|Math\\.random");
 
     /** Tests may measure time and use seeded randomness, but never sleep. */
     private static final Pattern NOT_INJECTED_IN_TESTS =
             Pattern.compile("Thread\\.sleep|new Random\\(\\)|Math\\.random");
 
-    private static final Pattern LEFTOVER =
-            Pattern.compile("\\b(?:TO" + "DO|FIX" + "ME)\\b(?!:?\\s*\\(?#\\d)");
+    private static final Pattern LEFTOVER = Pattern.compile("\\b(?:TO" + "DO|FIX" + "ME)\\b(?!:?\\s*\\(?#\\d)");
 
-    private static final Pattern LAB_ADDRESS =
-            Pattern.compile("\\b(?:10\\.0\\.0|10\\.10\\.10|192\\.168\\.56)\\.\\d");
+    private static final Pattern LAB_ADDRESS = Pattern.compile("\\b(?:10\\.0\\.0|10\\.10\\.10|192\\.168\\.56)\\.\\d");
 
     /** A wait of five seconds or more, whose length is a literal. */
-    private static final Pattern UNSCALED_TIMEOUT =
-            Pattern.compile(
-                    String.join(
-                            "|",
-                            "\\b(?:[5-9]|\\d\\d+), TimeUnit\\.SECONDS",
-                            "\\d, TimeUnit\\.MINUTES",
-                            "setSoTimeout\\([\\d_]{5,}",
-                            "Deadline\\.in\\(Duration\\.of[SM]\\w+\\(\\d+\\), Clock\\.SYSTEM"));
+    private static final Pattern UNSCALED_TIMEOUT = Pattern.compile(String.join(
+            "|",
+            "\\b(?:[5-9]|\\d\\d+), TimeUnit\\.SECONDS",
+            "\\d, TimeUnit\\.MINUTES",
+            "setSoTimeout\\([\\d_]{5,}",
+            "Deadline\\.in\\(Duration\\.of[SM]\\w+\\(\\d+\\), Clock\\.SYSTEM"));
 
     private TextRules() {}
 
     static List<RuleViolation> shortFile(SourceFile source) {
         var lines = source.lines().size();
-        if (lines <= MAX_LINES || !(source.isJava() || source.isScript() || source.is("feature")))
-            return List.of();
+        if (lines <= MAX_LINES || !(source.isJava() || source.isScript() || source.is("feature"))) return List.of();
         return List.of(source.violation(MAX_LINES + 1, lines + " lines in one file"));
     }
 
@@ -62,11 +55,7 @@ final class TextRules {
     static List<RuleViolation> injectedTimeAndRandomness(SourceFile source) {
         if (!source.isJava() || source.has("base") || source.has("bench")) return List.of();
         var code = JavaText.codeOf(source.text());
-        return matches(
-                source,
-                code,
-                source.isTest() ? NOT_INJECTED_IN_TESTS : NOT_INJECTED,
-                "not handed in");
+        return matches(source, code, source.isTest() ? NOT_INJECTED_IN_TESTS : NOT_INJECTED, "not handed in");
     }
 
     /** Tests obey {@code -Dlab.timeoutFactor}. */
@@ -87,14 +76,12 @@ final class TextRules {
         return matches(source, source.text(), LAB_ADDRESS, "an address of the lab");
     }
 
-    private static List<RuleViolation> matches(
-            SourceFile source, String text, Pattern pattern, String message) {
+    private static List<RuleViolation> matches(SourceFile source, String text, Pattern pattern, String message) {
         var findings = new ArrayList<RuleViolation>();
         var lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             var matcher = pattern.matcher(lines.get(i));
-            if (matcher.find())
-                findings.add(source.violation(i + 1, matcher.group() + ": " + message));
+            if (matcher.find()) findings.add(source.violation(i + 1, matcher.group() + ": " + message));
         }
         return findings;
     }

@@ -13,26 +13,26 @@ class TextRulesTest {
         assertThat(TextRules.shortFile(main("\n".repeat(400)))).isEmpty();
         assertThat(TextRules.shortFile(main("\n".repeat(401))))
                 .hasToString("[" + MAIN + ":401: 401 lines in one file]");
-        assertThat(TextRules.shortFile(new SourceFile("LICENSE", "\n".repeat(900)))).isEmpty();
+        assertThat(TextRules.shortFile(new SourceFile("LICENSE", "\n".repeat(900))))
+                .isEmpty();
     }
 
     @Test
-    void aLineOf100ColumnsIsTheLongestUnlessItImports() {
-        assertThat(TextRules.shortLines(main("x".repeat(100)))).isEmpty();
-        assertThat(TextRules.shortLines(main("\n" + "x".repeat(101))))
-                .hasToString("[" + MAIN + ":2: 101 columns]");
-        assertThat(TextRules.shortLines(main("import " + "x".repeat(101) + ";"))).isEmpty();
+    void aLineOf120ColumnsIsTheLongestUnlessItImports() {
+        assertThat(TextRules.shortLines(main("x".repeat(120)))).isEmpty();
+        assertThat(TextRules.shortLines(main("\n" + "x".repeat(121)))).hasToString("[" + MAIN + ":2: 101 columns]");
+        assertThat(TextRules.shortLines(main("import " + "x".repeat(121) + ";")))
+                .isEmpty();
     }
 
     @Test
     void aClockThatIsNotInjectedIsFound() {
         var reads = "class A { long a = System.nanoTime(); }";
         assertThat(TextRules.injectedTimeAndRandomness(main(reads))).hasSize(1);
-        assertThat(TextRules.injectedTimeAndRandomness(main("Thread.sleep(1);"))).hasSize(1);
+        assertThat(TextRules.injectedTimeAndRandomness(main("Thread.sleep(1);")))
+                .hasSize(1);
         assertThat(TextRules.injectedTimeAndRandomness(main("new Random(7)"))).hasSize(1);
-        assertThat(
-                        TextRules.injectedTimeAndRandomness(
-                                new SourceFile("a/src/main/java/x/base/A.java", reads)))
+        assertThat(TextRules.injectedTimeAndRandomness(new SourceFile("a/src/main/java/x/base/A.java", reads)))
                 .isEmpty();
     }
 
@@ -51,14 +51,11 @@ class TextRulesTest {
 
     @Test
     void aClockInACommentOrAStringIsNoClock() {
-        var text =
-                "/* Thread.sleep( */ // Math.random\n"
-                        + "var a = \"System.nanoTime()\"; var b = '\"'; "
-                        + "var c = \"\\\"Math.random\";";
+        var text = "/* Thread.sleep( */ // Math.random\n"
+                + "var a = \"System.nanoTime()\"; var b = '\"'; "
+                + "var c = \"\\\"Math.random\";";
         assertThat(TextRules.injectedTimeAndRandomness(main(text))).isEmpty();
-        assertThat(
-                        TextRules.injectedTimeAndRandomness(
-                                main("var c = '\\''; Thread.sleep(1); // '")))
+        assertThat(TextRules.injectedTimeAndRandomness(main("var c = '\\''; Thread.sleep(1); // '")))
                 .hasSize(1);
     }
 
@@ -80,13 +77,14 @@ class TextRulesTest {
     @Test
     void anAddressOfTheLabInMainCodeIsFound() {
         assertThat(TextRules.noLabAddress(main("connect(\"10.0.0.2\");"))).hasSize(1);
-        assertThat(
-                        TextRules.noLabAddress(
-                                new SourceFile("bootstrap/provision.sh", "ip=192.168.56.11")))
+        assertThat(TextRules.noLabAddress(new SourceFile("bootstrap/provision.sh", "ip=192.168.56.11")))
                 .hasSize(1);
-        assertThat(TextRules.noLabAddress(main("connect(\"110.0.0.2\"); \"127.0.0.1\""))).isEmpty();
-        assertThat(TextRules.noLabAddress(new SourceFile("lab.yaml", "vm: 10.0.0.2"))).isEmpty();
-        assertThat(TextRules.noLabAddress(new SourceFile("docs/a.md", "10.0.0.2"))).isEmpty();
+        assertThat(TextRules.noLabAddress(main("connect(\"110.0.0.2\"); \"127.0.0.1\"")))
+                .isEmpty();
+        assertThat(TextRules.noLabAddress(new SourceFile("lab.yaml", "vm: 10.0.0.2")))
+                .isEmpty();
+        assertThat(TextRules.noLabAddress(new SourceFile("docs/a.md", "10.0.0.2")))
+                .isEmpty();
     }
 
     private static SourceFile main(String text) {

@@ -81,6 +81,7 @@ class TidyTest {
     }
 
     private static void assertNoViolations(FileRule rule) {
-        assertThat(sources.stream().flatMap(source -> rule.check(source).stream())).isEmpty();
+        assertThat(sources.stream().flatMap(source -> rule.check(source).stream()))
+                .isEmpty();
     }
 }

@@ -17,7 +17,8 @@ class PasswordHasherTest {
         assertThat(passwordHasher.matches("secret", hash)).isTrue();
         assertThat(passwordHasher.matches("Secret", hash)).isFalse();
         assertThat(passwordHasher.matches("", hash)).isFalse();
-        assertThat(new PasswordHasher(new SecureRandom()).matches("secret", hash)).isTrue();
+        assertThat(new PasswordHasher(new SecureRandom()).matches("secret", hash))
+                .isTrue();
     }
 
     @Test
@@ -45,13 +46,12 @@ class PasswordHasherTest {
 
     @Test
     void aCorrectPasswordIsAcceptedWhenItsTurnComesAfterAnyTimeout() throws Exception {
-        var overloaded =
-                new Semaphore(1) {
-                    @Override
-                    public boolean tryAcquire(long timeout, TimeUnit unit) {
-                        return false;
-                    }
-                };
+        var overloaded = new Semaphore(1) {
+            @Override
+            public boolean tryAcquire(long timeout, TimeUnit unit) {
+                return false;
+            }
+        };
         var busy = new PasswordHasher(new SecureRandom(), 4, overloaded);
         assertThat(busy.matches("secret", busy.hash("secret"))).isTrue();
         assertThat(overloaded.availablePermits()).isEqualTo(1);

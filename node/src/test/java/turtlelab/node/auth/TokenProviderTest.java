@@ -34,7 +34,10 @@ class TokenProviderTest {
     private static final Duration TTL = Duration.ofMinutes(5);
     private static final AuthInfo ANN = new AuthInfo(AuthInfo.Method.JWT, "ann", 7);
     private static final String CLAIMS = "{'username':'ann','revision':7,'exp':99999999999}";
-    @TempDir static Path folder;
+
+    @TempDir
+    static Path folder;
+
     private final ManualNodeTime time = new ManualNodeTime();
 
     @BeforeAll
@@ -63,10 +66,9 @@ class TokenProviderTest {
     }
 
     private static String token(String key, String alg, String claims) throws Exception {
-        var text =
-                Stream.of("{'alg':'" + alg + "'}", claims)
-                        .map(it -> part(it.replace('\'', '"').getBytes(UTF_8)))
-                        .collect(Collectors.joining("."));
+        var text = Stream.of("{'alg':'" + alg + "'}", claims)
+                .map(it -> part(it.replace('\'', '"').getBytes(UTF_8)))
+                .collect(Collectors.joining("."));
         return text + "." + part(sign(key, text.getBytes(UTF_8)));
     }
 
@@ -112,45 +114,38 @@ class TokenProviderTest {
 
     @Test
     void aPublicKeyVerifiesButCannotIssue() throws Exception {
-        var tokens =
-                new JwtTokens(
-                        JwtSignMethod.read(
-                                "RS256", Optional.empty(), Optional.of(folder.resolve("public"))),
-                        TTL,
-                        time);
+        var tokens = new JwtTokens(
+                JwtSignMethod.read("RS256", Optional.empty(), Optional.of(folder.resolve("public"))), TTL, time);
         assertThat(tokens.authenticate(token("rsa", "RS256", CLAIMS))).contains(ANN);
         assertThat(tokens.issue("ann", 7)).isEmpty();
     }
 
     @Test
-    @DisplayName(
-            "JWT without username or revision; future nbf; alg none; HS256 with the public key")
+    @DisplayName("JWT without username or revision; future nbf; alg none; HS256 with the public key")
     void forgedTokensAreRejected() throws Exception {
         var rsa = method("RS256", "rsa");
         var tokens = new JwtTokens(rsa, TTL, time);
-        assertThat(
-                        List.of(
-                                token("rsa", "RS256", CLAIMS.replace("username", "x")),
-                                token("rsa", "RS256", CLAIMS.replace("revision", "x")),
-                                token("rsa", "RS256", CLAIMS.replace("}", ",'nbf':88888888888}")),
-                                token("rsa", "RS256", CLAIMS.replace("99999999999", "'never'")),
-                                token("rsa", "RS256", CLAIMS.replace("7", "'7'")),
-                                token("rsa", "RS256", "["),
-                                token("rsa", "none", CLAIMS),
-                                token("rsa", "none", CLAIMS).replaceFirst("[^.]+$", ""),
-                                token("public", "HS256", CLAIMS),
-                                token("public", "RS256", CLAIMS),
-                                "..",
-                                "%.%.%",
-                                "bnVsbA.e30.AA",
-                                ""))
+        assertThat(List.of(
+                        token("rsa", "RS256", CLAIMS.replace("username", "x")),
+                        token("rsa", "RS256", CLAIMS.replace("revision", "x")),
+                        token("rsa", "RS256", CLAIMS.replace("}", ",'nbf':88888888888}")),
+                        token("rsa", "RS256", CLAIMS.replace("99999999999", "'never'")),
+                        token("rsa", "RS256", CLAIMS.replace("7", "'7'")),
+                        token("rsa", "RS256", "["),
+                        token("rsa", "none", CLAIMS),
+                        token("rsa", "none", CLAIMS).replaceFirst("[^.]+$", ""),
+                        token("public", "HS256", CLAIMS),
+                        token("public", "RS256", CLAIMS),
+                        "..",
+                        "%.%.%",
+                        "bnVsbA.e30.AA",
+                        ""))
                 .allSatisfy(it -> assertThat(tokens.authenticate(it)).isEmpty());
     }
 
     @Test
     void aKeyOfAnotherKindIsNamed() {
-        assertThatThrownBy(() -> method("ES256", "rsa"))
-                .hasMessageContaining("rsa must be a key for ES256");
+        assertThatThrownBy(() -> method("ES256", "rsa")).hasMessageContaining("rsa must be a key for ES256");
     }
 
     @Test

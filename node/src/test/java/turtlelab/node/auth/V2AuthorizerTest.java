@@ -18,16 +18,14 @@ class V2AuthorizerTest {
     private static final PasswordHasher PASSWORDS = new PasswordHasher(new SecureRandom(), 4);
     private static final V2Credentials ROOT = new V2Credentials.Basic("root", "root's");
     private static final V2Credentials ANN = new V2Credentials.Basic("ann", "ann's");
-    private static final Map<String, V2User> USERS =
-            Map.of(
-                    "root", new V2User("root", PASSWORDS.hash("root's"), null),
-                    "ann", new V2User("ann", PASSWORDS.hash("ann's"), List.of("r", "no such")));
-    private static final Map<String, V2Role> ROLES =
-            Map.of(
-                    "r",
-                    new V2Role("r", new V2Permissions(List.of("/one", "/r/*"), List.of("/w*"))),
-                    "guest",
-                    new V2Role("guest", new V2Permissions(List.of("/pub/*"), null)));
+    private static final Map<String, V2User> USERS = Map.of(
+            "root", new V2User("root", PASSWORDS.hash("root's"), null),
+            "ann", new V2User("ann", PASSWORDS.hash("ann's"), List.of("r", "no such")));
+    private static final Map<String, V2Role> ROLES = Map.of(
+            "r",
+            new V2Role("r", new V2Permissions(List.of("/one", "/r/*"), List.of("/w*"))),
+            "guest",
+            new V2Role("guest", new V2Permissions(List.of("/pub/*"), null)));
 
     private final V2Authorizer guard = guard(true);
 
@@ -46,13 +44,15 @@ class V2AuthorizerTest {
         "/w, false, false, false",
         "/pub/a, false, false, false",
     })
-    void aUserMayAccessWhatTheRolesAllow(
-            String key, boolean recursive, boolean write, boolean allowed) throws Exception {
+    void aUserMayAccessWhatTheRolesAllow(String key, boolean recursive, boolean write, boolean allowed)
+            throws Exception {
         var access = new V2Authorizer.Access(key, recursive, write);
         assertThat(guard.mayAccess(ANN, access)).isEqualTo(allowed);
         assertThat(guard.mayAccess(ROOT, access)).isTrue();
-        assertThat(guard.mayAccess(new V2Credentials.Basic("ann", "wrong"), access)).isFalse();
-        assertThat(guard.mayAccess(new V2Credentials.Basic("eve", "ann's"), access)).isFalse();
+        assertThat(guard.mayAccess(new V2Credentials.Basic("ann", "wrong"), access))
+                .isFalse();
+        assertThat(guard.mayAccess(new V2Credentials.Basic("eve", "ann's"), access))
+                .isFalse();
         assertThat(guard.mayAccess(new V2Credentials.Malformed(), access)).isFalse();
     }
 
@@ -86,13 +86,10 @@ class V2AuthorizerTest {
     @Test
     void aCallerIsReadFromItsHeader() {
         assertThat(V2Credentials.of(null)).isEqualTo(new V2Credentials.Anonymous());
-        assertThat(V2Credentials.of("Basic YTpiOmM="))
-                .isEqualTo(new V2Credentials.Basic("a", "b:c"));
+        assertThat(V2Credentials.of("Basic YTpiOmM=")).isEqualTo(new V2Credentials.Basic("a", "b:c"));
         assertThat(V2Credentials.of("basic YTo=")).isEqualTo(new V2Credentials.Basic("a", ""));
         for (var garbled : List.of("Bearer x", "Basic", "Basic !", "Basic YQ==")) {
-            assertThat(V2Credentials.of(garbled))
-                    .as(garbled)
-                    .isEqualTo(new V2Credentials.Malformed());
+            assertThat(V2Credentials.of(garbled)).as(garbled).isEqualTo(new V2Credentials.Malformed());
         }
     }
 

@@ -26,8 +26,7 @@ class ReconcileExecutorTest {
             new ReconcileExecutor(replica, TimeSource.SYSTEM, new SplittableRandom(7));
     private final long term = replica.status().term();
 
-    private Optional<String> penalise(PlanAction.Unchanged... conditions)
-            throws InterruptedException {
+    private Optional<String> penalise(PlanAction.Unchanged... conditions) throws InterruptedException {
         var note = new PlanAction.KeyOp.PutWithTtl(PENALTY, "1", Duration.ofSeconds(30));
         return executor.execute(new PlanAction.Write(List.of(note), List.of(conditions)), term);
     }
@@ -65,7 +64,6 @@ class ReconcileExecutorTest {
     @Test
     void anUpdateThatDependsOnAChangedKeyIsNotWritten() throws InterruptedException {
         assertThat(penalise()).isEmpty();
-        assertThat(penalise(new PlanAction.Unchanged(PENALTY, 0)))
-                .contains("a key was changed concurrently");
+        assertThat(penalise(new PlanAction.Unchanged(PENALTY, 0))).contains("a key was changed concurrently");
     }
 }

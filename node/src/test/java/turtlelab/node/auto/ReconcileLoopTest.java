@@ -21,12 +21,10 @@ class ReconcileLoopTest {
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
 
     private final FakeReplica replica = new FakeReplica();
-    private final ReconcileLoop reconcileLoop =
-            ReconcileLoop.start(
-                    replica,
-                    ReconcilePolicy.DEFAULT,
-                    new ReconcileLoop.Context(
-                            TimeSource.SYSTEM, new SplittableRandom(7), POLL_INTERVAL));
+    private final ReconcileLoop reconcileLoop = ReconcileLoop.start(
+            replica,
+            ReconcilePolicy.DEFAULT,
+            new ReconcileLoop.Context(TimeSource.SYSTEM, new SplittableRandom(7), POLL_INTERVAL));
 
     @AfterEach
     void stop() throws InterruptedException {

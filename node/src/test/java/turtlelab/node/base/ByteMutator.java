@@ -32,12 +32,7 @@ public final class ByteMutator {
         int accepted = 0;
         for (int seed = 0; seed < count; seed++) {
             try {
-                accepted +=
-                        parser.accepts(
-                                        new ByteMutator(seed)
-                                                .mutate(samples.get(seed % samples.size())))
-                                ? 1
-                                : 0;
+                accepted += parser.accepts(new ByteMutator(seed).mutate(samples.get(seed % samples.size()))) ? 1 : 0;
             } catch (Exception | AssertionError e) {
                 throw new AssertionError("seed " + seed, e);
             }
@@ -66,12 +61,8 @@ public final class ByteMutator {
             case 2 -> {
                 return splice(bytes, at, at + length);
             }
-            case 3 ->
-                    System.arraycopy(
-                            bytes, random.nextInt(bytes.length - length + 1), bytes, at, length);
-            case 4, 5 ->
-                    Arrays.fill(
-                            bytes, at, at + length, BOUNDARIES[random.nextInt(BOUNDARIES.length)]);
+            case 3 -> System.arraycopy(bytes, random.nextInt(bytes.length - length + 1), bytes, at, length);
+            case 4, 5 -> Arrays.fill(bytes, at, at + length, BOUNDARIES[random.nextInt(BOUNDARIES.length)]);
             default -> bytes[at] = (byte) (bytes[at] ^ (1 << random.nextInt(Byte.SIZE)));
         }
         return bytes;

@@ -20,38 +20,29 @@ class DiskErrorsTest {
         var full = DiskErrors.withFile(FILE, new IOException("No space left on device"));
         var failure = new IllegalStateException("writing failed", new UncheckedIOException(full));
         assertThat(DiskErrors.describe(failure, FOLDER))
-                .hasValue(
-                        "the disk is full: /data/turtle1/member/state.mv: No space left on device;"
-                                + " free some space, then start this node again: nothing that was"
-                                + " acknowledged is lost");
+                .hasValue("the disk is full: /data/turtle1/member/state.mv: No space left on device;"
+                        + " free some space, then start this node again: nothing that was"
+                        + " acknowledged is lost");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "Disk quota exceeded",
-                "Read-only file system",
-                "Too many open files",
-                "Input/output error"
-            })
+            strings = {"Disk quota exceeded", "Read-only file system", "Too many open files", "Input/output error"})
     void eachKnownSystemErrorIsRecognized(String reason) {
         assertThat(DiskErrors.describe(new IOException(reason), FOLDER))
-                .hasValueSatisfying(
-                        told ->
-                                assertThat(told)
-                                        .contains("a file in /data/turtle1: " + reason)
-                                        .contains("again"));
+                .hasValueSatisfying(told -> assertThat(told)
+                        .contains("a file in /data/turtle1: " + reason)
+                        .contains("again"));
         assertThat(DiskErrors.describe(new FileSystemException("/f", null, reason), FOLDER))
                 .hasValueSatisfying(told -> assertThat(told).contains("/f: " + reason));
     }
 
     @Test
     void aBugIsNotADiskError() {
-        assertThat(
-                        DiskErrors.describe(
-                                new IllegalStateException("No space left on device"), FOLDER))
+        assertThat(DiskErrors.describe(new IllegalStateException("No space left on device"), FOLDER))
                 .isEmpty();
-        assertThat(DiskErrors.describe(new IOException("the log is closed"), FOLDER)).isEmpty();
+        assertThat(DiskErrors.describe(new IOException("the log is closed"), FOLDER))
+                .isEmpty();
     }
 
     @Test

@@ -17,14 +17,14 @@ final class MemberIdsTest {
         "http://localhost:2380, 8e9e05c52164694d",
     })
     void anInitialMemberIsNamedByItsUrlAndTheToken(String url, String id) {
-        assertThat(MemberIds.forBootstrap(UrlSet.parse(url), "etcd-cluster").hex()).isEqualTo(id);
+        assertThat(MemberIds.forBootstrap(UrlSet.parse(url), "etcd-cluster").hex())
+                .isEqualTo(id);
     }
 
     @Test
     void severalUrlsCountInAscendingOrder() {
         var urls = UrlSet.parse("http://localhost:7001,http://localhost:2380");
-        assertThat(MemberIds.forBootstrap(urls, "etcd-cluster").hex())
-                .isEqualTo("ce2a822cea30bfca");
+        assertThat(MemberIds.forBootstrap(urls, "etcd-cluster").hex()).isEqualTo("ce2a822cea30bfca");
     }
 
     @ParameterizedTest
@@ -40,7 +40,8 @@ final class MemberIdsTest {
 
     @Test
     void aClusterIsNamedByItsFirstMembersInAnyOrder() {
-        assertThat(MemberIds.cluster(List.of(MemberId.ofHex("8e9e05c52164694d"))).hex())
+        assertThat(MemberIds.cluster(List.of(MemberId.ofHex("8e9e05c52164694d")))
+                        .hex())
                 .isEqualTo("cdf818194e3a8c32");
         var a = MemberId.ofHex("ee274cacce804b21");
         var b = MemberId.ofHex("aeb6950c050a83f3");

@@ -24,7 +24,8 @@ import turtlelab.node.base.Bytes;
 class BoltFileTest {
     private static final int FIRST_LEAF = 4 * BoltPage.SIZE;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @CsvSource({"0,8,0", "1,8,0", "3000,8,100", "400,1000,3000", "5,8,300000", "60,9000,0"})
@@ -61,8 +62,7 @@ class BoltFileTest {
     @Test
     void aPageBeyondTheEndIsRefused() throws IOException {
         var file = usual();
-        assertRefused(
-                file.putLong(branches(file).getFirst() + BoltPage.HEADER + 8, 9999), "page 9999");
+        assertRefused(file.putLong(branches(file).getFirst() + BoltPage.HEADER + 8, 9999), "page 9999");
     }
 
     @Test
@@ -120,16 +120,14 @@ class BoltFileTest {
         return written(content(300, 8, _ -> 100));
     }
 
-    private static BoltWriter.Content content(
-            int count, int keyBytes, IntUnaryOperator valueBytes) {
+    private static BoltWriter.Content content(int count, int keyBytes, IntUnaryOperator valueBytes) {
         return sink -> {
             sink.bucket(Bytes.utf8("empty"));
             sink.bucket(Bytes.utf8("full"));
             for (int i = 0; i < count; i++) {
                 var value = new byte[valueBytes.applyAsInt(i)];
                 Arrays.fill(value, (byte) (0x80 | i));
-                sink.entry(
-                        Bytes.wrap(Arrays.copyOf(Bytes.of(i).raw(), keyBytes)), Bytes.wrap(value));
+                sink.entry(Bytes.wrap(Arrays.copyOf(Bytes.of(i).raw(), keyBytes)), Bytes.wrap(value));
             }
         };
     }
@@ -151,10 +149,7 @@ class BoltFileTest {
     /** The offsets of the branch pages. */
     private static List<Integer> branches(ByteBuffer file) {
         return IntStream.iterate(0, at -> at < file.capacity(), at -> at + BoltPage.SIZE)
-                .filter(
-                        at ->
-                                file.getLong(at) == at / BoltPage.SIZE
-                                        && file.getShort(at + 8) == BoltPage.BRANCH)
+                .filter(at -> file.getLong(at) == at / BoltPage.SIZE && file.getShort(at + 8) == BoltPage.BRANCH)
                 .boxed()
                 .toList();
     }

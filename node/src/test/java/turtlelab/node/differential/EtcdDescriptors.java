@@ -14,16 +14,15 @@ import turtlelab.api.WatchProto;
 
 /** The protobuf descriptors of the v3 API's calls. */
 public final class EtcdDescriptors {
-    private static final List<FileDescriptor> FILES =
-            List.of(
-                    KvProto.getDescriptor(),
-                    WatchProto.getDescriptor(),
-                    LeaseProto.getDescriptor(),
-                    ClusterProto.getDescriptor(),
-                    MaintenanceProto.getDescriptor(),
-                    AuthProto.getDescriptor(),
-                    LockProto.getDescriptor(),
-                    ElectionProto.getDescriptor());
+    private static final List<FileDescriptor> FILES = List.of(
+            KvProto.getDescriptor(),
+            WatchProto.getDescriptor(),
+            LeaseProto.getDescriptor(),
+            ClusterProto.getDescriptor(),
+            MaintenanceProto.getDescriptor(),
+            AuthProto.getDescriptor(),
+            LockProto.getDescriptor(),
+            ElectionProto.getDescriptor());
 
     private EtcdDescriptors() {}
 

@@ -14,7 +14,8 @@ import turtlelab.common.fixture.RealComponents;
 
 /** HashKV gives etcd's number. */
 class HashKvIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void threePutsHashAsInEveryEtcd() throws Exception {
@@ -24,8 +25,7 @@ class HashKvIT {
                 ours.unary("KV/Put", put);
             }
 
-            assertThat(ours.unary("Maintenance/HashKV", ""))
-                    .contains("hash: 2069675932", "hash_revision: 4");
+            assertThat(ours.unary("Maintenance/HashKV", "")).contains("hash: 2069675932", "hash_revision: 4");
         }
     }
 
@@ -41,23 +41,16 @@ class HashKvIT {
             long revision = 1;
             for (int i = 0; i < 400; i++) {
                 var key = "key:'k" + random.nextInt(3) + "'";
-                var call =
-                        switch (random.nextInt(8)) {
-                            case 0 ->
-                                    List.of(
-                                            "KV/Compact",
-                                            "physical: true revision: "
-                                                    + Math.max(1, revision - random.nextInt(3)));
-                            case 1 -> List.of("KV/DeleteRange", "key:'k' range_end:'l'");
-                            case 2, 3 -> List.of("KV/DeleteRange", key);
-                            default -> List.of("KV/Put", key + " value:'" + i + "'");
-                        };
+                var call = switch (random.nextInt(8)) {
+                    case 0 ->
+                        List.of("KV/Compact", "physical: true revision: " + Math.max(1, revision - random.nextInt(3)));
+                    case 1 -> List.of("KV/DeleteRange", "key:'k' range_end:'l'");
+                    case 2, 3 -> List.of("KV/DeleteRange", key);
+                    default -> List.of("KV/Put", key + " value:'" + i + "'");
+                };
                 theirs.unary(call.getFirst(), call.getLast());
                 ours.unary(call.getFirst(), call.getLast());
-                revision =
-                        Long.parseLong(
-                                ours.unary("KV/Range", "key:'x'")
-                                        .replaceAll(".* revision: (\\d+).*", "$1"));
+                revision = Long.parseLong(ours.unary("KV/Range", "key:'x'").replaceAll(".* revision: (\\d+).*", "$1"));
                 assertThat(hash(ours))
                         .as("after %d: %s", i, call)
                         .contains("hash:")
@@ -67,7 +60,6 @@ class HashKvIT {
     }
 
     private static String hash(ScriptGrpcClient client) throws Exception {
-        return client.unary("Maintenance/HashKV", "")
-                .replaceAll("header \\{.*?}| hash_revision: \\d+", "");
+        return client.unary("Maintenance/HashKV", "").replaceAll("header \\{.*?}| hash_revision: \\d+", "");
     }
 }

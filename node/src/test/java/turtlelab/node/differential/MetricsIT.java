@@ -19,8 +19,7 @@ import turtlelab.common.fixture.NeedsEtcd;
 class MetricsIT {
     private static final String LACKING = "- ";
 
-    private static final String OPERATIONS =
-            """
+    private static final String OPERATIONS = """
             grpc Lease/LeaseGrant ID: 7 TTL: 600
             grpc KV/Put key: "a" lease: 7
             grpc KV/Put key: "b" lease: 7 prev_kv: true
@@ -43,8 +42,7 @@ class MetricsIT {
             """;
 
     /** etcd's counter values after these operations. */
-    private static final String COUNTED =
-            """
+    private static final String COUNTED = """
             etcd_http_failed_total{code="404",method="GET"} 1
             etcd_http_failed_total{code="404",method="QGET"} 1
             etcd_http_failed_total{code="412",method="PUT"} 1
@@ -57,7 +55,8 @@ class MetricsIT {
             etcd_server_has_leader 1
             """;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aNodeExportsEtcdsMetrics() throws Exception {
@@ -99,25 +98,19 @@ class MetricsIT {
                 var runner = new OracleScriptRunner(node);
                 var http = new ScriptHttpClient(node.url())) {
             var before = values(page(http));
-            for (var request :
-                    List.of(
-                            "grpc KV/Put key: \"a\" value: \"1\"",
-                            "grpc KV/Txn success { request_put { key: \"b\" } } success {"
-                                    + " request_range { key: \"a\" } }",
-                            "grpc KV/DeleteRange key: \"a\"",
-                            "grpc Maintenance/HashKV",
-                            "GET /health",
-                            "PUT /v2/keys/x",
-                            "GET /v2/keys/x",
-                            "grpc Lease/LeaseGrant TTL: 60",
-                            "POST /v3/maintenance/snapshot {}")) {
+            for (var request : List.of(
+                    "grpc KV/Put key: \"a\" value: \"1\"",
+                    "grpc KV/Txn success { request_put { key: \"b\" } } success {" + " request_range { key: \"a\" } }",
+                    "grpc KV/DeleteRange key: \"a\"",
+                    "grpc Maintenance/HashKV",
+                    "GET /health",
+                    "PUT /v2/keys/x",
+                    "GET /v2/keys/x",
+                    "grpc Lease/LeaseGrant TTL: 60",
+                    "POST /v3/maintenance/snapshot {}")) {
                 runner.response(List.of(request));
             }
-            runner.response(
-                    List.of(
-                            "open w Watch/Watch",
-                            "> create_request { key: \"a\" start_revision: 2 }",
-                            "< 2"));
+            runner.response(List.of("open w Watch/Watch", "> create_request { key: \"a\" start_revision: 2 }", "< 2"));
             var after = values(page(http));
             after.replaceAll((name, value) -> value - before.getOrDefault(name, 0.0));
             assertThat(after)
@@ -139,14 +132,14 @@ class MetricsIT {
                     .containsEntry("process_virtual_memory_max_bytes", 0.0);
             assertThat(after.get("etcd_disk_wal_fsync_duration_seconds_count")).isPositive();
             assertThat(after.get("etcd_disk_wal_write_bytes_total")).isPositive();
-            assertThat(after.get("etcd_network_client_grpc_received_bytes_total")).isPositive();
+            assertThat(after.get("etcd_network_client_grpc_received_bytes_total"))
+                    .isPositive();
             assertThat(after.get("etcd_network_client_grpc_sent_bytes_total")).isPositive();
         }
     }
 
     /** The lines of the page for the series that {@link #COUNTED} names. */
-    private static String countsOfOperations(OracleScriptRunner runner, ScriptHttpClient http)
-            throws Exception {
+    private static String countsOfOperations(OracleScriptRunner runner, ScriptHttpClient http) throws Exception {
         for (var request : OPERATIONS.lines().toList()) {
             runner.response(List.of(request));
         }
@@ -165,11 +158,10 @@ class MetricsIT {
 
     /** Kind, name and help text, as in the list. */
     private static Set<String> described(String page) {
-        var helps =
-                page.lines()
-                        .filter(line -> line.startsWith("# HELP "))
-                        .map(line -> line.split(" ", 4))
-                        .collect(Collectors.toMap(words -> words[2], words -> words[3]));
+        var helps = page.lines()
+                .filter(line -> line.startsWith("# HELP "))
+                .map(line -> line.split(" ", 4))
+                .collect(Collectors.toMap(words -> words[2], words -> words[3]));
         return page.lines()
                 .filter(line -> line.startsWith("# TYPE ") && !line.startsWith("# TYPE go_"))
                 .map(line -> line.split(" ", 4))
@@ -180,12 +172,11 @@ class MetricsIT {
     private static Map<String, Double> values(String page) {
         return page.lines()
                 .filter(line -> line.matches("[a-z].* [-+.0-9eE]+"))
-                .collect(
-                        Collectors.toMap(
-                                line -> line.substring(0, line.lastIndexOf(' ')),
-                                line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)),
-                                (first, _) -> first,
-                                TreeMap::new));
+                .collect(Collectors.toMap(
+                        line -> line.substring(0, line.lastIndexOf(' ')),
+                        line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)),
+                        (first, _) -> first,
+                        TreeMap::new));
     }
 
     private static Set<String> listed(boolean lacking) throws IOException {

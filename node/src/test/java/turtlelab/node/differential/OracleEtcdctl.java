@@ -13,8 +13,7 @@ public record OracleEtcdctl(String url) {
     private static final int SECONDS = TestTimeouts.seconds(60);
 
     /** The default timeouts of two and five seconds are too short on a loaded machine. */
-    private static final List<String> TIMEOUT_FLAGS =
-            List.of("--dial-timeout=20s", "--command-timeout=20s");
+    private static final List<String> TIMEOUT_FLAGS = List.of("--dial-timeout=20s", "--command-timeout=20s");
 
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 

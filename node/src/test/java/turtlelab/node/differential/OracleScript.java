@@ -64,8 +64,7 @@ record OracleScript(List<Block> blocks) {
         }
         var reason = lines.get(ours).substring(OURS.length());
         var response = joined(lines.subList(ours + 1, lines.size()));
-        return new Block(
-                lines.subList(0, dashes), etcds, Optional.of(new Difference(reason, response)));
+        return new Block(lines.subList(0, dashes), etcds, Optional.of(new Difference(reason, response)));
     }
 
     /** The actual responses, block by block. */
@@ -97,7 +96,9 @@ record OracleScript(List<Block> blocks) {
         for (int i = 0; i < blocks.size(); i++) {
             var block = blocks.get(i);
             boolean isOurs = played.get(i).equals(block.shown(block.expected(false)));
-            if (block.difference().filter(it -> it.reason().equals(AS_3_5) != isOurs).isPresent()) {
+            if (block.difference()
+                    .filter(it -> it.reason().equals(AS_3_5) != isOurs)
+                    .isPresent()) {
                 wrong.add(played.get(i));
             }
         }

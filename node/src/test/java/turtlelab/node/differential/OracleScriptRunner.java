@@ -40,17 +40,15 @@ final class OracleScriptRunner implements OracleScript.Responder, AutoCloseable 
         var first = ScriptMacros.expanded(request.getFirst()).split(" ", 3);
         var rest = first.length > 2 ? first[2] : "";
         var more = request.subList(1, request.size());
-        var answer =
-                switch (first[0]) {
-                    case "grpc" -> grpc.unary(first[1], rest);
-                    case "GET", "POST", "PUT", "OPTIONS" ->
-                            http.send(first[0], first[1], rest + body(more));
-                    case "etcdctl" -> etcdctl.run(first[1] + " " + rest, body(more));
-                    case "open" -> open(first[1], rest.split(" ", 2), more);
-                    case "talk" -> exchange(first[1], more);
-                    case "close" -> closed(first[1]);
-                    default -> throw new IllegalArgumentException("no language " + first[0]);
-                };
+        var answer = switch (first[0]) {
+            case "grpc" -> grpc.unary(first[1], rest);
+            case "GET", "POST", "PUT", "OPTIONS" -> http.send(first[0], first[1], rest + body(more));
+            case "etcdctl" -> etcdctl.run(first[1] + " " + rest, body(more));
+            case "open" -> open(first[1], rest.split(" ", 2), more);
+            case "talk" -> exchange(first[1], more);
+            case "close" -> closed(first[1]);
+            default -> throw new IllegalArgumentException("no language " + first[0]);
+        };
         return ResponseMask.apply(answer);
     }
 
@@ -64,11 +62,7 @@ final class OracleScriptRunner implements OracleScript.Responder, AutoCloseable 
     private String open(String name, String[] args, List<String> more) throws Exception {
         var target = args[0];
         var rest = args.length > 1 ? args[1] : "";
-        lines.put(
-                name,
-                target.startsWith("/")
-                        ? http.open(target, rest)
-                        : grpc.open(target, headers(rest)));
+        lines.put(name, target.startsWith("/") ? http.open(target, rest) : grpc.open(target, headers(rest)));
         return exchange(name, more);
     }
 
@@ -92,7 +86,8 @@ final class OracleScriptRunner implements OracleScript.Responder, AutoCloseable 
             if (step.startsWith(">")) {
                 line.send(ScriptMacros.expanded(step.substring(1).strip()));
             } else if (step.startsWith("<~ ")) {
-                receive.addAll(receive(line, step.substring(3)).stream().sorted().toList());
+                receive.addAll(
+                        receive(line, step.substring(3)).stream().sorted().toList());
             } else {
                 receive.addAll(receive(line, step.substring(2)));
             }
@@ -100,8 +95,7 @@ final class OracleScriptRunner implements OracleScript.Responder, AutoCloseable 
         return String.join("\n", receive);
     }
 
-    private static List<String> receive(ScriptStream line, String count)
-            throws InterruptedException {
+    private static List<String> receive(ScriptStream line, String count) throws InterruptedException {
         var receive = new ArrayList<String>();
         while (receive.size() < Integer.parseInt(count)) {
             var answer = line.next(RECEIVE_MILLIS);

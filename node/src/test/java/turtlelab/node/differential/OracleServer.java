@@ -17,14 +17,13 @@ public record OracleServer(String url, AutoCloseable server) implements AutoClos
     private static final int NETWORK = 253;
 
     /** These are also the defaults that the fixtures change. */
-    private static final List<String> ETCD_DEFAULTS =
-            List.of(
-                    "--name=default",
-                    "--advertise-client-urls=http://localhost:2379",
-                    "--initial-advertise-peer-urls=http://localhost:2380",
-                    "--initial-cluster=default=http://localhost:2380",
-                    "--heartbeat-interval=100",
-                    "--election-timeout=1000");
+    private static final List<String> ETCD_DEFAULTS = List.of(
+            "--name=default",
+            "--advertise-client-urls=http://localhost:2379",
+            "--initial-advertise-peer-urls=http://localhost:2380",
+            "--initial-cluster=default=http://localhost:2380",
+            "--heartbeat-interval=100",
+            "--election-timeout=1000");
 
     /** Starts a whole node in this JVM. */
     public static OracleServer startNode(Path folder, String... flags) throws Exception {
@@ -43,8 +42,7 @@ public record OracleServer(String url, AutoCloseable server) implements AutoClos
         return start(RealComponents.etcd(), folder, flags);
     }
 
-    static OracleServer start(String program, Path folder, String... flags)
-            throws InterruptedException {
+    static OracleServer start(String program, Path folder, String... flags) throws InterruptedException {
         var member = SingleMember.start(program, folder, withDefaults(flags));
         return new OracleServer(member.url(), member);
     }

@@ -25,11 +25,10 @@ public final class ScriptGrpcClient implements AutoCloseable {
     private final ManagedChannel channel;
 
     public ScriptGrpcClient(InetSocketAddress server) {
-        channel =
-                NettyChannelBuilder.forAddress(server)
-                        .usePlaintext()
-                        .maxInboundMessageSize(MAX_RESPONSE_BYTES)
-                        .build();
+        channel = NettyChannelBuilder.forAddress(server)
+                .usePlaintext()
+                .maxInboundMessageSize(MAX_RESPONSE_BYTES)
+                .build();
     }
 
     /** Sends one request; returns the responses and any status other than OK. */
@@ -111,8 +110,7 @@ public final class ScriptGrpcClient implements AutoCloseable {
 
             @Override
             public void onClose(Status status, Metadata trailers) {
-                answers.add(
-                        status.isOk() ? "OK" : status.getCode() + " " + status.getDescription());
+                answers.add(status.isOk() ? "OK" : status.getCode() + " " + status.getDescription());
             }
         }
     }
@@ -121,12 +119,8 @@ public final class ScriptGrpcClient implements AutoCloseable {
         return io.grpc.MethodDescriptor.<Message, Message>newBuilder()
                 .setType(io.grpc.MethodDescriptor.MethodType.BIDI_STREAMING)
                 .setFullMethodName(method.getService().getFullName() + "/" + method.getName())
-                .setRequestMarshaller(
-                        ProtoUtils.marshaller(
-                                DynamicMessage.getDefaultInstance(method.getInputType())))
-                .setResponseMarshaller(
-                        ProtoUtils.marshaller(
-                                DynamicMessage.getDefaultInstance(method.getOutputType())))
+                .setRequestMarshaller(ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(method.getInputType())))
+                .setResponseMarshaller(ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(method.getOutputType())))
                 .build();
     }
 }

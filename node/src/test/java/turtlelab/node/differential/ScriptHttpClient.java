@@ -21,11 +21,10 @@ import turtlelab.common.base.TestTimeouts;
 final class ScriptHttpClient implements AutoCloseable {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(TIMEOUT)
-                    .build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(TIMEOUT)
+            .build();
     private final String url;
 
     ScriptHttpClient(String url) {
@@ -42,7 +41,8 @@ final class ScriptHttpClient implements AutoCloseable {
 
     /** A streaming call, whose whole request is known when it begins. */
     ScriptStream open(String path, String body) {
-        return new Streamed(http, request(path).POST(BodyPublishers.ofString(body)).build());
+        return new Streamed(
+                http, request(path).POST(BodyPublishers.ofString(body)).build());
     }
 
     /** A path may end with a header: {@code /v3/kv/range[Grpc-Timeout=1S]}. */
@@ -73,9 +73,7 @@ final class ScriptHttpClient implements AutoCloseable {
             try {
                 var answer = http.send(request, BodyHandlers.ofInputStream());
                 body = answer.body();
-                var reader =
-                        new BufferedReader(
-                                new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
+                var reader = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
                 reader.lines().forEach(line -> lines.add(answer.statusCode() + " " + line));
                 lines.add("OK");
             } catch (IOException | UncheckedIOException e) {

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a script detects a response that differs. */
 class ScriptPlayTest {
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             # What is asked first.
             get a
             ----
@@ -32,8 +31,7 @@ class ScriptPlayTest {
     private final OracleScript script = OracleScript.parse(TEXT);
 
     /** A fake that returns canned responses and records the requests. */
-    private record FakeResponder(List<String> responses, List<String> requests)
-            implements OracleScript.Responder {
+    private record FakeResponder(List<String> responses, List<String> requests) implements OracleScript.Responder {
         static FakeResponder returning(String... responses) {
             return new FakeResponder(new ArrayList<>(List.of(responses)), new ArrayList<>());
         }
@@ -51,7 +49,8 @@ class ScriptPlayTest {
 
     @Test
     void expectedResponsesGiveNoMismatch() throws Exception {
-        assertThat(mismatches(FakeResponder.returning("a\n1", "ours", "refused"), false)).isEmpty();
+        assertThat(mismatches(FakeResponder.returning("a\n1", "ours", "refused"), false))
+                .isEmpty();
         assertThat(mismatches(FakeResponder.returning("a\n1", "theirs"), true)).isEmpty();
     }
 
@@ -80,21 +79,16 @@ class ScriptPlayTest {
 
     @Test
     void recordingReplacesOnlyEtcdsResponse() throws Exception {
-        var recorded =
-                OracleScript.recorded(
-                        TEXT, script.play(FakeResponder.returning("a\n2", "theirs"), true));
+        var recorded = OracleScript.recorded(TEXT, script.play(FakeResponder.returning("a\n2", "theirs"), true));
         assertThat(recorded).isEqualTo(TEXT.replace("a\n1\n", "a\n2\n"));
     }
 
     @Test
     void theMaskHidesOnlyValuesThatVary() {
-        var header =
-                "header { cluster_id: 14841639068965178418 member_id: 10276657743932975437"
-                        + " revision: 3 raft_term: 2 } count: 1";
-        assertThat(ResponseMask.apply(header))
-                .isEqualTo("header { <ids> revision: 3 <term> } count: 1");
-        assertThat(ResponseMask.apply(header.replace("178418", "178419")))
-                .contains("14841639068965178419");
+        var header = "header { cluster_id: 14841639068965178418 member_id: 10276657743932975437"
+                + " revision: 3 raft_term: 2 } count: 1";
+        assertThat(ResponseMask.apply(header)).isEqualTo("header { <ids> revision: 3 <term> } count: 1");
+        assertThat(ResponseMask.apply(header.replace("178418", "178419"))).contains("14841639068965178419");
         assertThat(ResponseMask.apply("TTL: 60 keys: 1")).isEqualTo("TTL: 60 keys: 1");
         assertThat(ResponseMask.apply("a\n\nb")).isEqualTo("a\n¶\nb");
     }

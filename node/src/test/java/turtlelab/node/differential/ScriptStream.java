@@ -8,7 +8,8 @@ public interface ScriptStream {
     void send(String request) throws Exception;
 
     /** The next response, or null on timeout. */
-    @Nullable String next(long millis) throws InterruptedException;
+    @Nullable
+    String next(long millis) throws InterruptedException;
 
     /** Cancels the stream. */
     void cancel();

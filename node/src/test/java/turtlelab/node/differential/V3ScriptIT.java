@@ -26,16 +26,15 @@ import turtlelab.common.fixture.RealComponents;
  * etcd. Review the diff before you commit it.
  */
 class V3ScriptIT {
-    private static final List<String> SCRIPTS =
-            List.of(
-                    "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
-                    "corners", "json", "rare");
+    private static final List<String> SCRIPTS = List.of(
+            "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli", "corners", "json", "rare");
 
     private static final String NOT_COMPARED = "(not compared)";
 
     /** The gateway of etcd 3.5 leaves requests of the other two scripts without a response. */
-    static final List<String> SCRIPTS_FOR_3_5 =
-            SCRIPTS.stream().filter(it -> !List.of("gateway", "json").contains(it)).toList();
+    static final List<String> SCRIPTS_FOR_3_5 = SCRIPTS.stream()
+            .filter(it -> !List.of("gateway", "json").contains(it))
+            .toList();
 
     @ParameterizedTest
     @FieldSource("SCRIPTS")
@@ -44,7 +43,8 @@ class V3ScriptIT {
         var script = OracleScript.parse(read(name));
         try (var node = OracleServer.startNode(folder);
                 var scriptRunner = new OracleScriptRunner(node)) {
-            assertThat(script.mismatches(script.play(scriptRunner, false), false)).isEmpty();
+            assertThat(script.mismatches(script.play(scriptRunner, false), false))
+                    .isEmpty();
         }
     }
 
@@ -68,14 +68,10 @@ class V3ScriptIT {
 
     /** etcd's server and gateway race to report a stream's deadline; the gateway usually wins. */
     private static OracleScript.Responder withOneDeadlineError(OracleScriptRunner runner) {
-        var error =
-                "\"grpc_code\":%d,\"http_code\":%d,\"message\":\"context deadline"
-                        + " exceeded\",\"http_status\":\"%s\"";
-        return request ->
-                runner.response(request)
-                        .replace(
-                                error.formatted(2, 500, "Internal Server Error"),
-                                error.formatted(4, 504, "Gateway Timeout"));
+        var error = "\"grpc_code\":%d,\"http_code\":%d,\"message\":\"context deadline"
+                + " exceeded\",\"http_status\":\"%s\"";
+        return request -> runner.response(request)
+                .replace(error.formatted(2, 500, "Internal Server Error"), error.formatted(4, 504, "Gateway Timeout"));
     }
 
     /** The files in {@code 3.5} hold each response of etcd 3.5 that is neither ours nor 3.4's. */
@@ -89,10 +85,9 @@ class V3ScriptIT {
                 var scriptRunner = new OracleScriptRunner(etcd)) {
             var played = script.play(withoutGateway(scriptRunner), true);
             assertThat(script.wrongReasons(played)).allMatch(it -> it.contains(NOT_COMPARED));
-            var differing =
-                    script.unknownResponses(played).stream()
-                            .filter(it -> !it.contains(NOT_COMPARED))
-                            .collect(Collectors.joining("\n"));
+            var differing = script.unknownResponses(played).stream()
+                    .filter(it -> !it.contains(NOT_COMPARED))
+                    .collect(Collectors.joining("\n"));
             if (Boolean.getBoolean("v3.record")) {
                 Files.writeString(file("3.5/" + name), differing);
             }
@@ -112,10 +107,7 @@ class V3ScriptIT {
             if (words[0].equals("open")) {
                 streams.put(words[1], words[2]);
             }
-            var target =
-                    words[0].matches("open|talk|close")
-                            ? streams.getOrDefault(words[1], "")
-                            : words[1];
+            var target = words[0].matches("open|talk|close") ? streams.getOrDefault(words[1], "") : words[1];
             if (target.equals("Election/Observe")) {
                 return NOT_COMPARED;
             }
@@ -132,11 +124,10 @@ class V3ScriptIT {
     @Test
     void everyDifferenceIsDocumented() throws IOException {
         var book = Files.readString(Path.of("../docs/reference/differences-from-etcd.md"));
-        var reasons =
-                blocks().stream()
-                        .flatMap(block -> block.difference().stream())
-                        .map(OracleScript.Difference::reason)
-                        .filter(it -> !it.equals(OracleScript.AS_3_5));
+        var reasons = blocks().stream()
+                .flatMap(block -> block.difference().stream())
+                .map(OracleScript.Difference::reason)
+                .filter(it -> !it.equals(OracleScript.AS_3_5));
         assertThat(reasons).isNotEmpty().allSatisfy(reason -> assertThat(book).contains(reason));
     }
 

@@ -22,8 +22,7 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 
 final class BootstrapTest {
     private static final String THREE =
-            "turtle1=http://10.0.0.2:2380,turtle2=http://10.0.0.3:2380,"
-                    + "turtle3=http://10.0.0.4:2380";
+            "turtle1=http://10.0.0.2:2380,turtle2=http://10.0.0.3:2380," + "turtle3=http://10.0.0.4:2380";
     private static final MemberId TURTLE1 = MemberId.ofHex("ee274cacce804b21");
 
     private RemoteCluster.@Nullable ClusterInfo running;
@@ -72,21 +71,19 @@ final class BootstrapTest {
     @Test
     void anAdvertisedUrlThatIsNotInTheListIsRefused() {
         assertThat(refusal(flags("turtle1", "turtle1=http://10.9.9.9:2380", false)))
-                .isEqualTo(
-                        "--initial-cluster has turtle1=http://10.9.9.9:2380 but missing from"
-                            + " --initial-advertise-peer-urls=http://10.0.0.2:2380 (resolved urls:"
-                            + " \"http://10.0.0.2:2380\" != \"http://10.9.9.9:2380\")");
+                .isEqualTo("--initial-cluster has turtle1=http://10.9.9.9:2380 but missing from"
+                        + " --initial-advertise-peer-urls=http://10.0.0.2:2380 (resolved urls:"
+                        + " \"http://10.0.0.2:2380\" != \"http://10.9.9.9:2380\")");
     }
 
     @Test
     void anotherNumberOfAdvertisedUrlsIsRefused() {
         var list = "turtle1=http://10.0.0.2:2380,turtle1=http://10.0.0.1:2380";
         assertThat(refusal(flags("turtle1", list, false)))
-                .isEqualTo(
-                        "--initial-cluster has turtle1=http://10.0.0.1:2380 but missing from"
-                                + " --initial-advertise-peer-urls=http://10.0.0.2:2380"
-                                + " (len([\"http://10.0.0.2:2380\"]) !="
-                                + " len([\"http://10.0.0.1:2380\" \"http://10.0.0.2:2380\"]))");
+                .isEqualTo("--initial-cluster has turtle1=http://10.0.0.1:2380 but missing from"
+                        + " --initial-advertise-peer-urls=http://10.0.0.2:2380"
+                        + " (len([\"http://10.0.0.2:2380\"]) !="
+                        + " len([\"http://10.0.0.1:2380\" \"http://10.0.0.2:2380\"]))");
     }
 
     @Test
@@ -100,27 +97,23 @@ final class BootstrapTest {
         var list = "turtle1=http://10.0.0.2:2380,b=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, false)))
                 .isEqualTo(
-                        "initial cluster b=http://10.0.0.2:2380,turtle1=http://10.0.0.2:2380 has"
-                                + " duplicate url");
+                        "initial cluster b=http://10.0.0.2:2380,turtle1=http://10.0.0.2:2380 has" + " duplicate url");
     }
 
     @Test
     void aBadUrlInTheListIsRefused() {
         assertThat(refusal(flags("turtle1", "foo", false)))
-                .isEqualTo(
-                        "error setting up initial cluster: URL scheme must be http, https, unix, or"
-                                + " unixs: ");
+                .isEqualTo("error setting up initial cluster: URL scheme must be http, https, unix, or" + " unixs: ");
     }
 
     /** A container's env file keeps quotes that a shell would strip. */
     @Test
     void quotationMarksInTheListAreNamedAsTheCause() {
         assertThat(refusal(flags("turtle1", "turtle1=\"http://10.0.0.2:2380\"", false)))
-                .isEqualTo(
-                        "error setting up initial cluster: leave out the quotation marks, they"
-                                + " count as part of the value (parse"
-                                + " \"\\\"http://10.0.0.2:2380\\\"\":"
-                                + " first path segment in URL cannot contain colon)");
+                .isEqualTo("error setting up initial cluster: leave out the quotation marks, they"
+                        + " count as part of the value (parse"
+                        + " \"\\\"http://10.0.0.2:2380\\\"\":"
+                        + " first path segment in URL cannot contain colon)");
         assertThat(refusal(flags("\"turtle1\"", THREE, false)))
                 .startsWith("leave out the quotation marks")
                 .contains("couldn't find local name \"\"turtle1\"\"");
@@ -128,27 +121,19 @@ final class BootstrapTest {
 
     @Test
     void anAddedMemberJoinsWithTheIdThatTheClusterAssigned() {
-        running =
-                clusterInfo(
-                        member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
-                        member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
+        running = clusterInfo(
+                member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
+                member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(decide(flags("turtle1", list, true)))
-                .isEqualTo(
-                        new Join(
-                                new NodeIdentity(
-                                        new ClusterId(0xc1),
-                                        new MemberId(8),
-                                        "turtle1",
-                                        List.of())));
+                .isEqualTo(new Join(new NodeIdentity(new ClusterId(0xc1), new MemberId(8), "turtle1", List.of())));
     }
 
     @Test
     void joiningWithAnotherMembersNameIsRejected() {
-        running =
-                clusterInfo(
-                        member(new MemberId(7), "turtle1", "http://10.0.0.3:2380", "http://c:1"),
-                        member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
+        running = clusterInfo(
+                member(new MemberId(7), "turtle1", "http://10.0.0.3:2380", "http://c:1"),
+                member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
         var list = "other=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
                 .startsWith("the name turtle1 belongs to member 7: start with another --name");
@@ -157,10 +142,9 @@ final class BootstrapTest {
     @Test
     void joiningFailsWhenNoMemberResponds() {
         assertThat(refusal(flags("turtle1", THREE, true)))
-                .isEqualTo(
-                        "no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch"
-                            + " cluster info from peer urls: could not retrieve cluster information"
-                            + " from the given URLs)");
+                .isEqualTo("no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch"
+                        + " cluster info from peer urls: could not retrieve cluster information"
+                        + " from the given URLs)");
     }
 
     @Test
@@ -168,39 +152,34 @@ final class BootstrapTest {
         running = clusterInfo(member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
-                .isEqualTo(
-                        "--initial-cluster has turtle1=http://10.0.0.2:2380, which is not a member:"
-                            + " run `etcdctl member add turtle1 --peer-urls=http://10.0.0.2:2380`"
-                            + " first (error validating peerURLs: member count is unequal)");
+                .isEqualTo("--initial-cluster has turtle1=http://10.0.0.2:2380, which is not a member:"
+                        + " run `etcdctl member add turtle1 --peer-urls=http://10.0.0.2:2380`"
+                        + " first (error validating peerURLs: member count is unequal)");
     }
 
     @Test
     void missingMembersAreReportedInOneLine() {
-        running =
-                clusterInfo(
-                        member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
-                        member(new MemberId(8), "", "http://10.0.0.2:2380", ""),
-                        member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:2"));
+        running = clusterInfo(
+                member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
+                member(new MemberId(8), "", "http://10.0.0.2:2380", ""),
+                member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:2"));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
-                .isEqualTo(
-                        "--initial-cluster lacks the member b=http://10.0.0.9:2380 (error"
-                                + " validating peerURLs: member count is unequal)");
+                .isEqualTo("--initial-cluster lacks the member b=http://10.0.0.9:2380 (error"
+                        + " validating peerURLs: member count is unequal)");
     }
 
     @Test
     void aPeerUrlMismatchReportsBothUrls() {
-        running =
-                clusterInfo(
-                        member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
-                        member(new MemberId(8), "", "http://10.0.0.9:2380", ""));
+        running = clusterInfo(
+                member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
+                member(new MemberId(8), "", "http://10.0.0.9:2380", ""));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
-                .isEqualTo(
-                        "--initial-cluster lacks the member at http://10.0.0.9:2380, which was"
-                            + " added and never started, and has turtle1=http://10.0.0.2:2380,"
-                            + " which is not a member (error validating peerURLs: no match found"
-                            + " for existing member)");
+                .isEqualTo("--initial-cluster lacks the member at http://10.0.0.9:2380, which was"
+                        + " added and never started, and has turtle1=http://10.0.0.2:2380,"
+                        + " which is not a member (error validating peerURLs: no match found"
+                        + " for existing member)");
     }
 
     @Test
@@ -212,13 +191,11 @@ final class BootstrapTest {
 
     @Test
     void aWipedMemberMayNotJoinUnderItsOldIdentity() {
-        running =
-                clusterInfo(
-                        member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
-                        member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"));
+        running = clusterInfo(
+                member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
+                member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
-        assertThat(refusal(flags("turtle1", list, true)))
-                .startsWith("member 8 has already been bootstrapped");
+        assertThat(refusal(flags("turtle1", list, true))).startsWith("member 8 has already been bootstrapped");
     }
 
     @Test
@@ -229,22 +206,19 @@ final class BootstrapTest {
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(decide(flags("turtle1", list, true)))
                 .isInstanceOfSatisfying(
-                        Join.class,
-                        it -> assertThat(it.identity().member()).isEqualTo(new MemberId(8)));
+                        Join.class, it -> assertThat(it.identity().member()).isEqualTo(new MemberId(8)));
     }
 
     @Test
     void aWipedMemberIsNotLetInByOneThatMissedItsStart() {
         var old = member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1");
-        running =
-                clusterInfo(
-                        old,
-                        member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"),
-                        member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:3"));
+        running = clusterInfo(
+                old,
+                member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"),
+                member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:3"));
         slower.add(clusterInfo(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
-        assertThat(refusal(flags("turtle1", list, true)))
-                .startsWith("member 8 has already been bootstrapped");
+        assertThat(refusal(flags("turtle1", list, true))).startsWith("member 8 has already been bootstrapped");
     }
 
     private BootstrapDecision decide(BootstrapFlags flags) {
@@ -256,8 +230,7 @@ final class BootstrapTest {
     }
 
     private Bootstrap bootstrap() {
-        UrlComparison.Resolver hosts =
-                host -> host.equals("turtle1") ? Optional.of("10.0.0.2") : Optional.empty();
+        UrlComparison.Resolver hosts = host -> host.equals("turtle1") ? Optional.of("10.0.0.2") : Optional.empty();
         return new Bootstrap(new FakeRemoteCluster(), new UrlComparison(hosts));
     }
 
@@ -276,10 +249,7 @@ final class BootstrapTest {
 
     private static BootstrapFlags flags(String name, String list, boolean existing) {
         return new BootstrapFlags(
-                name,
-                UrlSet.parse("http://10.0.0.2:2380"),
-                new InitialList(list, "etcd-cluster"),
-                existing);
+                name, UrlSet.parse("http://10.0.0.2:2380"), new InitialList(list, "etcd-cluster"), existing);
     }
 
     private static RemoteCluster.ClusterInfo clusterInfo(MemberInfo... members) {

@@ -15,16 +15,14 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Peer;
 
 final class DataDirTest {
-    private static final NodeIdentity IDENTITY =
-            new NodeIdentity(
-                    new ClusterId(-5),
-                    new MemberId(-7),
-                    "a b",
-                    List.of(
-                            new Peer(
-                                    new MemberId(-7), List.of("http://h:1", "http://h:2"), false)));
+    private static final NodeIdentity IDENTITY = new NodeIdentity(
+            new ClusterId(-5),
+            new MemberId(-7),
+            "a b",
+            List.of(new Peer(new MemberId(-7), List.of("http://h:1", "http://h:2"), false)));
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void anEtcdDataDirIsRejectedAndLeftUnchanged() throws IOException {
@@ -38,7 +36,8 @@ final class DataDirTest {
 
     @Test
     void oursStaysOursWhenEtcdHasLeftItsDatabaseInIt() throws IOException {
-        Files.createFile(Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
+        Files.createFile(
+                Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
         Files.createFile(directory.resolve("member/state.mv"));
 
         DataDir.open(directory).close();

@@ -15,7 +15,8 @@ import turtlelab.node.consensus.wal.FileLogDirectory;
 
 /** A rejected second open must not release the lock that this process holds. */
 class DirectoryLockIT {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void theDataDirStaysLocked() throws Exception {
@@ -38,16 +39,19 @@ class DirectoryLockIT {
 
     private static String probe(Path folder) throws Exception {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var classes = LockProbe.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-        var process =
-                new ProcessBuilder(
-                                java,
-                                "-cp",
-                                Path.of(classes).toString(),
-                                LockProbe.class.getName(),
-                                folder.resolve("lock").toString())
-                        .redirectErrorStream(true)
-                        .start();
+        var classes = LockProbe.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI();
+        var process = new ProcessBuilder(
+                        java,
+                        "-cp",
+                        Path.of(classes).toString(),
+                        LockProbe.class.getName(),
+                        folder.resolve("lock").toString())
+                .redirectErrorStream(true)
+                .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;

@@ -26,58 +26,53 @@ class SrvDiscoveryTest {
 
     private long nanos;
 
-    private final Dns dns =
-            new Dns() {
-                @Override
-                public List<SrvTarget> targets(String service, String domain)
-                        throws DnsLookupException {
-                    if (!service.equals("etcd-server")) {
-                        throw new DnsLookupException("lookup " + service + ": no such host", true);
-                    }
-                    return looks.size() > 1 ? looks.removeFirst() : looks.getFirst();
-                }
+    private final Dns dns = new Dns() {
+        @Override
+        public List<SrvTarget> targets(String service, String domain) throws DnsLookupException {
+            if (!service.equals("etcd-server")) {
+                throw new DnsLookupException("lookup " + service + ": no such host", true);
+            }
+            return looks.size() > 1 ? looks.removeFirst() : looks.getFirst();
+        }
 
-                @Override
-                public Optional<Duration> negativeTtl(String domain) {
-                    return Optional.empty();
-                }
+        @Override
+        public Optional<Duration> negativeTtl(String domain) {
+            return Optional.empty();
+        }
 
-                @Override
-                public List<String> addresses(String host) throws DnsLookupException {
-                    var address = ADDRESSES.get(host);
-                    if (address == null) {
-                        throw new DnsLookupException("lookup " + host + ": no such host", true);
-                    }
-                    return List.of(address);
-                }
-            };
+        @Override
+        public List<String> addresses(String host) throws DnsLookupException {
+            var address = ADDRESSES.get(host);
+            if (address == null) {
+                throw new DnsLookupException("lookup " + host + ": no such host", true);
+            }
+            return List.of(address);
+        }
+    };
 
-    private final Clock clock =
-            new Clock() {
-                @Override
-                public long nanos() {
-                    return nanos;
-                }
+    private final Clock clock = new Clock() {
+        @Override
+        public long nanos() {
+            return nanos;
+        }
 
-                @Override
-                public void pause(Duration length) {
-                    nanos += length.toNanos();
-                }
-            };
+        @Override
+        public void pause(Duration length) {
+            nanos += length.toNanos();
+        }
+    };
 
     private static List<SrvTarget> targets(String... hosts) {
-        return java.util.Arrays.stream(hosts).map(it -> new SrvTarget(0, 0, 2380, it)).toList();
+        return java.util.Arrays.stream(hosts)
+                .map(it -> new SrvTarget(0, 0, 2380, it))
+                .toList();
     }
 
     private InitialMembers find(int expected) throws InterruptedException {
         var query = new Query("x", "", "one", List.of("http://n1.x:2380"));
         var dnsWait = new DiscoveryMethod.DnsWait(expected, Duration.ofSeconds(30));
-        var flags =
-                new BootstrapFlags(
-                        "one",
-                        UrlSet.parse("http://n1.x:2380"),
-                        new InitialList("one=http://n1.x:2380", "token"),
-                        false);
+        var flags = new BootstrapFlags(
+                "one", UrlSet.parse("http://n1.x:2380"), new InitialList("one=http://n1.x:2380", "token"), false);
         return new SrvDiscovery(new DiscoveryMethod.DnsSrv(query, dnsWait), dns, clock).find(flags);
     }
 
@@ -92,8 +87,7 @@ class SrvDiscoveryTest {
         looks.add(targets("n1.x"));
         looks.add(targets("n1.x", "n2.x"));
         looks.add(targets("n1.x", "n2.x", "n3.x"));
-        assertThat(list(find(3)))
-                .isEqualTo("one=http://n1.x:2380,0=http://n2.x:2380,1=http://n3.x:2380");
+        assertThat(list(find(3))).isEqualTo("one=http://n1.x:2380,0=http://n2.x:2380,1=http://n3.x:2380");
         assertThat(nanos).isEqualTo(Duration.ofSeconds(2).toNanos());
     }
 
@@ -123,8 +117,7 @@ class SrvDiscoveryTest {
     void anUnlistedNodeReportsTheComparison() throws InterruptedException {
         looks.add(targets("n2.x", "n3.x"));
         assertThat(list(find(2)))
-                .startsWith(
-                        "error setting up initial cluster: cannot find local etcd member \"one\"")
+                .startsWith("error setting up initial cluster: cannot find local etcd member \"one\"")
                 .contains("SRV records lead to n2.x:2380, n3.x:2380")
                 .contains("our own peer URLs are http://n1.x:2380");
     }
@@ -133,8 +126,7 @@ class SrvDiscoveryTest {
     void aWrongPortIsShownBesideTheRightOne() throws InterruptedException {
         looks.add(List.of(new SrvTarget(0, 0, 2379, "n1.x"), new SrvTarget(0, 0, 2380, "n2.x")));
         assertThat(list(find(2)))
-                .startsWith(
-                        "error setting up initial cluster: cannot find local etcd member \"one\"")
+                .startsWith("error setting up initial cluster: cannot find local etcd member \"one\"")
                 .contains("n1.x:2379")
                 .contains("http://n1.x:2380");
     }

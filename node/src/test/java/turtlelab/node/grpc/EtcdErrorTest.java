@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
  * version).
  */
 class EtcdErrorTest {
-    private static final String THEIRS =
-            """
+    private static final String THEIRS = """
             INVALID_ARGUMENT etcdserver: key is not provided
             INVALID_ARGUMENT etcdserver: key not found
             INVALID_ARGUMENT etcdserver: value is provided
@@ -83,8 +82,7 @@ class EtcdErrorTest {
             """;
 
     /** Errors with no equivalent in etcd. */
-    private static final String OURS =
-            """
+    private static final String OURS = """
             INVALID_ARGUMENT etcdserver: invalid compare in txn request
             INVALID_ARGUMENT etcdserver: unknown alarm or action
             UNAVAILABLE etcdserver: another membership change is in progress

@@ -10,21 +10,18 @@ import turtlelab.api.PutRequest;
 class RequestStatsTest {
     @Test
     void aPutIsLoggedAsEtcdLogsIt() {
-        var put =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("a\"é"))
-                        .setValue(ByteString.copyFromUtf8("secret"))
-                        .setLease(18);
+        var put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a\"é"))
+                .setValue(ByteString.copyFromUtf8("secret"))
+                .setLease(18);
 
-        assertThat(RequestStats.content(put.build()))
-                .isEqualTo("key:\"a\\\"\\303\\251\" value_size:6 lease:18 ");
+        assertThat(RequestStats.content(put.build())).isEqualTo("key:\"a\\\"\\303\\251\" value_size:6 lease:18 ");
     }
 
     @Test
     void aPasswordIsNotLogged() {
-        assertThat(
-                        RequestStats.content(
-                                AuthenticateRequest.newBuilder().setPassword("secret").build()))
+        assertThat(RequestStats.content(
+                        AuthenticateRequest.newBuilder().setPassword("secret").build()))
                 .isEmpty();
     }
 }

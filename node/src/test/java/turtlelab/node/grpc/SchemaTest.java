@@ -13,17 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the schema with that of an independent client, which knows a subset of the API. */
 class SchemaTest {
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "KV",
-                "Watch",
-                "Lease",
-                "Cluster",
-                "Maintenance",
-                "Auth",
-                "Election",
-                "lock.Lock"
-            })
+    @ValueSource(strings = {"KV", "Watch", "Lease", "Cluster", "Maintenance", "Auth", "Election", "lock.Lock"})
     void everythingThatJetcdKnowsHasTheSameNameNumberAndType(String service) throws Exception {
         assertThat(describe("turtlelab.api." + service.replace("lock.", "")))
                 .isNotEmpty()
@@ -31,11 +21,9 @@ class SchemaTest {
     }
 
     private static Set<String> describe(String service) throws Exception {
-        var grpc =
-                (io.grpc.ServiceDescriptor)
-                        Class.forName(service + "Grpc")
-                                .getMethod("getServiceDescriptor")
-                                .invoke(null);
+        var grpc = (io.grpc.ServiceDescriptor) Class.forName(service + "Grpc")
+                .getMethod("getServiceDescriptor")
+                .invoke(null);
         var schema = (ProtoServiceDescriptorSupplier) grpc.getSchemaDescriptor();
         var lines = new TreeSet<String>();
         for (var it : schema.getServiceDescriptor().getMethods()) {
@@ -50,19 +38,12 @@ class SchemaTest {
 
     private static void describe(Descriptor message, Set<String> lines) {
         for (var field : message.getFields()) {
-            var line =
-                    "%s %d %s %s"
-                            .formatted(
-                                    field.getFullName(),
-                                    field.getNumber(),
-                                    field.getType(),
-                                    field.isRepeated());
+            var line = "%s %d %s %s"
+                    .formatted(field.getFullName(), field.getNumber(), field.getType(), field.isRepeated());
             if (lines.add(line) && field.getJavaType() == JavaType.MESSAGE) {
                 describe(field.getMessageType(), lines);
             } else if (field.getJavaType() == JavaType.ENUM) {
-                field.getEnumType()
-                        .getValues()
-                        .forEach(it -> lines.add(it.getFullName() + it.getNumber()));
+                field.getEnumType().getValues().forEach(it -> lines.add(it.getFullName() + it.getNumber()));
             }
         }
     }

@@ -12,8 +12,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 
 class AccessRulesTest {
-    private static final AccessRules STRICT =
-            AccessRules.of("http://good.test:80,http://fine.test:81", "ok.test,::1");
+    private static final AccessRules STRICT = AccessRules.of("http://good.test:80,http://fine.test:81", "ok.test,::1");
 
     @ParameterizedTest
     @ValueSource(strings = {"ok.test", "ok.test:2379", "[::1]:2379", "[::1]"})
@@ -48,8 +47,7 @@ class AccessRulesTest {
                 assertThat(send(port, method, "/version", "ok.test", "http://bad.test:80"))
                         .startsWith("HTTP/1.1 200 ")
                         .doesNotContain("Access-Control");
-                assertThat(send(port, method, "/version", "ok.test", ""))
-                        .doesNotContain("Access-Control");
+                assertThat(send(port, method, "/version", "ok.test", "")).doesNotContain("Access-Control");
             }
         }
     }
@@ -64,13 +62,11 @@ class AccessRulesTest {
     }
 
     /** Uses a raw socket, since HTTP clients do not allow setting the Host header. */
-    private static String send(
-            TestPort port, String method, String path, String host, String origin)
+    private static String send(TestPort port, String method, String path, String host, String origin)
             throws IOException {
         var from = origin.isEmpty() ? "" : "Origin: " + origin + "\r\n";
-        var request =
-                "%s %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: 0\r\nConnection: close\r\n\r\n"
-                        .formatted(method, path, host, from);
+        var request = "%s %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: 0\r\nConnection: close\r\n\r\n"
+                .formatted(method, path, host, from);
         try (var socket = new Socket(port.address().getAddress(), port.address().getPort())) {
             socket.setSoTimeout(TestTimeouts.millis(15_000));
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

@@ -25,10 +25,7 @@ class BadBodyTest {
 
     @BeforeEach
     void open() throws Exception {
-        port =
-                new TestPort(
-                        new RequestLimits(
-                                128, 1_572_864, BUDGET_BYTES, BUDGET_BYTES, Duration.ofSeconds(1)));
+        port = new TestPort(new RequestLimits(128, 1_572_864, BUDGET_BYTES, BUDGET_BYTES, Duration.ofSeconds(1)));
     }
 
     @AfterEach
@@ -58,8 +55,7 @@ class BadBodyTest {
             for (int i = 0; i < 200; i++) {
                 clients.add(client(HEAD + "Content-Length: 1073741824\r\n\r\n{"));
             }
-            var answer =
-                    TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
+            var answer = TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
             assertThat(answer.status()).isEqualTo(200);
         } finally {
             for (var client : clients) {

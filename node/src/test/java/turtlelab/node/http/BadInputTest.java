@@ -59,10 +59,10 @@ class BadInputTest {
 
     @Test
     void anUnknownOrderOrTargetOfARangeIsIgnored() {
-        var unordered = range().setSortOrderValue(NONSENSE).setSortTargetValue(NONSENSE).build();
+        var unordered =
+                range().setSortOrderValue(NONSENSE).setSortTargetValue(NONSENSE).build();
         assertThat(kv().range(unordered).getKvsCount()).isEqualTo(1);
-        var byNothing =
-                range().setSortOrder(RangeRequest.SortOrder.DESCEND).setSortTargetValue(NONSENSE);
+        var byNothing = range().setSortOrder(RangeRequest.SortOrder.DESCEND).setSortTargetValue(NONSENSE);
         assertThat(kv().range(byNothing.build()).getKvsCount()).isEqualTo(1);
     }
 
@@ -81,18 +81,18 @@ class BadInputTest {
         var text = "etcdserver: unknown alarm or action";
         var action = AlarmRequest.newBuilder().setActionValue(NONSENSE).build();
         assertRefused(text, () -> alarms.alarm(action));
-        var alarm =
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                        .setAlarmValue(NONSENSE)
-                        .build();
+        var alarm = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAlarmValue(NONSENSE)
+                .build();
         assertRefused(text, () -> alarms.alarm(alarm));
     }
 
     @Test
     void anUnknownFilterOfAWatchFiltersNothing() throws Exception {
         var watch = WatchCreateRequest.newBuilder().setKey(A).addFiltersValue(NONSENSE);
-        var responses = watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
+        var responses =
+                watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
         assertThat(next(responses).getCreated()).isTrue();
         kv().put(PutRequest.newBuilder().setKey(A).build());
         assertThat(next(responses).getEventsCount()).isEqualTo(1);
@@ -101,16 +101,15 @@ class BadInputTest {
     @Test
     void aNegativeRevisionIsTheCurrentOneOrTooOld() throws Exception {
         assertThat(kv().range(range().setRevision(-1).build()).getCount()).isEqualTo(1);
-        assertThat(
-                        MaintenanceGrpc.newBlockingStub(channel)
-                                .hashKV(HashKVRequest.newBuilder().setRevision(-1).build())
-                                .getHash())
+        assertThat(MaintenanceGrpc.newBlockingStub(channel)
+                        .hashKV(HashKVRequest.newBuilder().setRevision(-1).build())
+                        .getHash())
                 .isNotZero();
         var past = CompactionRequest.newBuilder().setRevision(-5).build();
-        assertRefused(
-                "etcdserver: mvcc: required revision has been compacted", () -> kv().compact(past));
+        assertRefused("etcdserver: mvcc: required revision has been compacted", () -> kv().compact(past));
         var watch = WatchCreateRequest.newBuilder().setKey(A).setStartRevision(-1);
-        var responses = watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
+        var responses =
+                watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
         assertThat(next(responses).getCreated()).isTrue();
         kv().put(PutRequest.newBuilder().setKey(A).build());
         var event = next(responses);
@@ -122,11 +121,9 @@ class BadInputTest {
     void anEmptyChoiceIsNoRequest() throws Exception {
         assertRefused(
                 "etcdserver: key not found",
-                () ->
-                        kv().txn(
-                                        TxnRequest.newBuilder()
-                                                .addSuccess(RequestOp.getDefaultInstance())
-                                                .build()));
+                () -> kv().txn(TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.getDefaultInstance())
+                        .build()));
         var nothingToCompare = Compare.newBuilder().setKey(ByteString.copyFromUtf8("none"));
         assertThat(kv().txn(comparing(nothingToCompare)).getSucceeded()).isTrue();
         var responses = watched(WatchRequest.getDefaultInstance());
@@ -142,9 +139,8 @@ class BadInputTest {
         var leases = LeaseGrpc.newBlockingStub(channel);
         assertRefused(
                 "etcdserver: too large lease TTL",
-                () ->
-                        leases.leaseGrant(
-                                LeaseGrantRequest.newBuilder().setTTL(Long.MAX_VALUE).build()));
+                () -> leases.leaseGrant(
+                        LeaseGrantRequest.newBuilder().setTTL(Long.MAX_VALUE).build()));
         var least = LeaseGrantRequest.newBuilder().setTTL(Long.MIN_VALUE).build();
         assertThat(leases.leaseGrant(least).getTTL()).isPositive();
     }
@@ -152,25 +148,23 @@ class BadInputTest {
     private LinkedBlockingQueue<WatchResponse> watched(WatchRequest request) {
         var responses = new LinkedBlockingQueue<WatchResponse>();
         WatchGrpc.newStub(channel)
-                .watch(
-                        new StreamObserver<>() {
-                            @Override
-                            public void onNext(WatchResponse answer) {
-                                responses.add(answer);
-                            }
+                .watch(new StreamObserver<>() {
+                    @Override
+                    public void onNext(WatchResponse answer) {
+                        responses.add(answer);
+                    }
 
-                            @Override
-                            public void onError(Throwable failure) {}
+                    @Override
+                    public void onError(Throwable failure) {}
 
-                            @Override
-                            public void onCompleted() {}
-                        })
+                    @Override
+                    public void onCompleted() {}
+                })
                 .onNext(request);
         return responses;
     }
 
-    private static WatchResponse next(LinkedBlockingQueue<WatchResponse> responses)
-            throws InterruptedException {
+    private static WatchResponse next(LinkedBlockingQueue<WatchResponse> responses) throws InterruptedException {
         var answer = responses.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         assertThat(answer).as("an answer within twenty seconds").isNotNull();
         return answer;
@@ -184,8 +178,7 @@ class BadInputTest {
     }
 
     private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static RangeRequest.Builder range() {

@@ -28,7 +28,6 @@ class CleanPathTest {
 
     @Test
     void onlyWhatGoEscapesIsEscaped() {
-        assertThat(CleanPath.escape("/a b/ü?%$&+,:;=@-_.~"))
-                .isEqualTo("/a%20b/%C3%BC%3F%25$&+,:;=@-_.~");
+        assertThat(CleanPath.escape("/a b/ü?%$&+,:;=@-_.~")).isEqualTo("/a%20b/%C3%BC%3F%25$&+,:;=@-_.~");
     }
 }

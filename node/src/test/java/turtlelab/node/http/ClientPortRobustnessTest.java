@@ -74,9 +74,8 @@ class ClientPortRobustnessTest {
         var sockets = new ArrayList<Socket>();
         for (int i = 0; i < 100; i++) {
             sockets.add(connect());
-            var post =
-                    "POST /v3/cluster/member/remove HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
-                            + "Content-Length: 10\r\n\r\n{\"ID\":\"7\"}";
+            var post = "POST /v3/cluster/member/remove HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
+                    + "Content-Length: 10\r\n\r\n{\"ID\":\"7\"}";
             sockets.getLast().getOutputStream().write(post.getBytes(US_ASCII));
         }
         while (port.members().waiting() < sockets.size()) {
@@ -104,7 +103,9 @@ class ClientPortRobustnessTest {
     /** etcd resets such a stream without a response. */
     @Test
     void anHttpPathRequestedOverHttp2GetsAResponse() throws Exception {
-        try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
+        try (var client = HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_2)
+                        .build();
                 var socket = connect()) {
             // Java's client cannot use HTTP/2 with prior knowledge, so the frames are written by
             // hand. Its upgrade must fall back to HTTP/1.
@@ -113,8 +114,7 @@ class ClientPortRobustnessTest {
             socket.getOutputStream().write(getHealth());
             assertThat(readUntil(socket, "Content-Type is missing")).isTrue();
             var request =
-                    HttpRequest.newBuilder(URI.create(port.url() + "/health"))
-                            .timeout(Duration.ofMillis(WAIT_MILLIS));
+                    HttpRequest.newBuilder(URI.create(port.url() + "/health")).timeout(Duration.ofMillis(WAIT_MILLIS));
             var answer = client.send(request.build(), BodyHandlers.ofString());
             assertThat(answer.statusCode()).isEqualTo(200);
         }
@@ -124,11 +124,11 @@ class ClientPortRobustnessTest {
     void aLearnerServesOnlyTheCallsAllowedForLearners() throws Exception {
         port.replica().becomeLearner();
         var key = "{\"key\":\"YQ==\"}";
-        assertThat(post("/v3/kv/put", key).body())
-                .contains("etcdserver: rpc not supported for learner", "\"code\":14");
+        assertThat(post("/v3/kv/put", key).body()).contains("etcdserver: rpc not supported for learner", "\"code\":14");
         assertThat(post("/v3/kv/range", key).status()).isEqualTo(503);
         assertThat(post("/v3/cluster/member/list", "{}").status()).isEqualTo(503);
-        assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\",\"serializable\":true}").status())
+        assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\",\"serializable\":true}")
+                        .status())
                 .isEqualTo(200);
         assertThat(post("/v3/maintenance/status", "{}").body()).contains("\"isLearner\":true");
     }

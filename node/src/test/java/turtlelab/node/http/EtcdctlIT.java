@@ -54,13 +54,10 @@ class EtcdctlIT {
     @Test
     void listsMembersAndShowsTheStatus() throws Exception {
         assertThat(etcdctl("", "member", "list"))
-                .isEqualTo(
-                        "8e9e05c52164694d, started, default, http://localhost:2380,"
-                                + " http://localhost:2379, false\n");
-        assertThat(etcdctl("", "endpoint", "status"))
-                .contains(", 8e9e05c52164694d, 3.5.30, ", ", true, false, 2, ");
-        assertThat(etcdctl("", "endpoint", "health"))
-                .contains("is healthy: successfully committed proposal");
+                .isEqualTo("8e9e05c52164694d, started, default, http://localhost:2380,"
+                        + " http://localhost:2379, false\n");
+        assertThat(etcdctl("", "endpoint", "status")).contains(", 8e9e05c52164694d, 3.5.30, ", ", true, false, 2, ");
+        assertThat(etcdctl("", "endpoint", "health")).contains("is healthy: successfully committed proposal");
     }
 
     @Test
@@ -72,8 +69,7 @@ class EtcdctlIT {
                 .contains("Error: etcdserver: mvcc: required revision has been compacted");
     }
 
-    private String etcdctl(String input, String... arguments)
-            throws IOException, InterruptedException {
+    private String etcdctl(String input, String... arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(RealComponents.etcdctl(), "--endpoints", port.url()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);

@@ -62,9 +62,7 @@ public final class FakeMembers implements MemberService {
     public synchronized CompletableFuture<Response> add(List<String> peerUrls, boolean learner) {
         var id = new MemberId(nextId++);
         return change(
-                learner
-                        ? new MembershipChange.AddLearner(id, peerUrls)
-                        : new MembershipChange.AddVoter(id, peerUrls));
+                learner ? new MembershipChange.AddLearner(id, peerUrls) : new MembershipChange.AddVoter(id, peerUrls));
     }
 
     @Override
@@ -96,13 +94,9 @@ public final class FakeMembers implements MemberService {
         return replica.change(change).thenApply(outcome -> result(change, before, outcome));
     }
 
-    private Response result(
-            MembershipChange change,
-            Optional<MemberTable.MemberInfo> before,
-            Outcome.Change outcome) {
+    private Response result(MembershipChange change, Optional<MemberTable.MemberInfo> before, Outcome.Change outcome) {
         return outcome instanceof Outcome.Change.Changed
-                ? new Response.Changed(
-                        list().find(change.id()).or(() -> before).orElseThrow(), list())
+                ? new Response.Changed(list().find(change.id()).or(() -> before).orElseThrow(), list())
                 : new Response.Failed(outcome);
     }
 }

@@ -78,10 +78,8 @@ class GatewayTest {
         var refused = post("/v3/kv/put", "{\"key\":\"YQ==\"}");
         assertThat(refused.status()).isEqualTo(429);
         assertThat(refused.body()).contains("etcdserver: mvcc: database space exceeded");
-        assertThat(post("/v3/maintenance/status", "{}").body())
-                .contains("\"errors\":[\"memberID:5 alarm:NOSPACE \"]");
-        assertThat(TestHttpResponse.get(port.url() + "/health").body())
-                .contains("\"reason\":\"ALARM NOSPACE");
+        assertThat(post("/v3/maintenance/status", "{}").body()).contains("\"errors\":[\"memberID:5 alarm:NOSPACE \"]");
+        assertThat(TestHttpResponse.get(port.url() + "/health").body()).contains("\"reason\":\"ALARM NOSPACE");
         assertThat(TestHttpResponse.get(port.url() + "/health?exclude=NOSPACE").body())
                 .isEqualTo("{\"health\":\"true\"}");
         assertThat(alarm("DEACTIVATE", "NOSPACE")).isEqualTo(full);
@@ -97,9 +95,8 @@ class GatewayTest {
         var refused = post("/v3/kv/put", "{\"key\":\"YQ==\"}");
         assertThat(refused.status()).isEqualTo(500);
         assertThat(refused.body())
-                .isEqualTo(
-                        "{\"error\":\"etcdserver: corrupt cluster\","
-                                + "\"message\":\"etcdserver: corrupt cluster\",\"code\":15}");
+                .isEqualTo("{\"error\":\"etcdserver: corrupt cluster\","
+                        + "\"message\":\"etcdserver: corrupt cluster\",\"code\":15}");
         assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\"}").status()).isEqualTo(200);
     }
 
@@ -124,8 +121,7 @@ class GatewayTest {
     }
 
     private String alarm(String action, String alarm) throws Exception {
-        var request =
-                "{\"action\":\"%s\",\"memberID\":5,\"alarm\":\"%s\"}".formatted(action, alarm);
+        var request = "{\"action\":\"%s\",\"memberID\":5,\"alarm\":\"%s\"}".formatted(action, alarm);
         return post("/v3/maintenance/alarm", request).body();
     }
 
@@ -154,8 +150,7 @@ class GatewayTest {
     void aMessageAboveTheTransportsLimitIsRefused() throws Exception {
         var response = post("/v3/kv/put", put(2_300_001));
         assertThat(response.status()).isEqualTo(429);
-        assertThat(response.body())
-                .contains("grpc: received message larger than max (2300009 vs. 2097152)");
+        assertThat(response.body()).contains("grpc: received message larger than max (2300009 vs. 2097152)");
     }
 
     @Test
@@ -168,32 +163,28 @@ class GatewayTest {
     void withoutALeaderNothingIsWrittenOrReadButSerializableReadsGoOn() throws Exception {
         post("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}");
         port.replica().loseLeader();
-        var refused =
-                "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\","
-                        + "\"code\":14}";
+        var refused = "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\"," + "\"code\":14}";
         for (var call : new String[] {"/v3/kv/put", "/v3/kv/range", "/v3/kv/deleterange"}) {
             var response = post(call, "{\"key\":\"YQ==\"}");
             assertThat(response.status()).as(call).isEqualTo(503);
             assertThat(response.body()).isEqualTo(refused);
         }
-        assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\",\"serializable\":true}").body())
+        assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\",\"serializable\":true}")
+                        .body())
                 .contains("\"value\":\"MQ==\"");
     }
 
     @Test
     void aRefusedMembershipChangeKeepsItsCode() throws Exception {
         port.members()
-                .setNextResult(
-                        new MemberService.Response.Refused(
-                                Rejection.NOT_ENOUGH_STARTED_MEMBERS, "2 of 3"));
+                .setNextResult(new MemberService.Response.Refused(Rejection.NOT_ENOUGH_STARTED_MEMBERS, "2 of 3"));
         var strict = post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}");
         assertThat(strict.status()).isEqualTo(500);
         assertThat(strict.body()).contains("\"code\":2");
 
         port.members()
-                .setNextResult(
-                        new MemberService.Response.Failed(
-                                new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
+                .setNextResult(new MemberService.Response.Failed(
+                        new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
         var busy = post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}");
         assertThat(busy.status()).isEqualTo(503);
     }

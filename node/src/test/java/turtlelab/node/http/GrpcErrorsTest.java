@@ -55,11 +55,10 @@ class GrpcErrorsTest {
     @BeforeEach
     void open() throws Exception {
         port = new TestPort();
-        channel =
-                NettyChannelBuilder.forAddress(port.address())
-                        .usePlaintext()
-                        .maxInboundMessageSize(8 << 20)
-                        .build();
+        channel = NettyChannelBuilder.forAddress(port.address())
+                .usePlaintext()
+                .maxInboundMessageSize(8 << 20)
+                .build();
     }
 
     @AfterEach
@@ -79,7 +78,10 @@ class GrpcErrorsTest {
     static Stream<Arguments> kvRefusals() {
         var put = PutRequest.newBuilder().setKey(A);
         return Stream.of(
-                kv("INVALID_ARGUMENT", "key is not provided", s -> s.put(request().build())),
+                kv(
+                        "INVALID_ARGUMENT",
+                        "key is not provided",
+                        s -> s.put(request().build())),
                 kv(
                         "INVALID_ARGUMENT",
                         "key is not provided",
@@ -92,10 +94,7 @@ class GrpcErrorsTest {
                         "INVALID_ARGUMENT",
                         "key not found",
                         s -> s.put(put.clone().setIgnoreValue(true).build())),
-                kv(
-                        "INVALID_ARGUMENT",
-                        "key not found",
-                        s -> s.txn(txn(RequestOp.getDefaultInstance()))),
+                kv("INVALID_ARGUMENT", "key not found", s -> s.txn(txn(RequestOp.getDefaultInstance()))),
                 kv(
                         "INVALID_ARGUMENT",
                         "value is provided",
@@ -113,18 +112,11 @@ class GrpcErrorsTest {
     static Stream<Arguments> refusalsByLimits() {
         var put = PutRequest.newBuilder().setKey(A);
         return Stream.of(
-                kv(
-                        "INVALID_ARGUMENT",
-                        "duplicate key given in txn request",
-                        s -> s.txn(txn(op(put), op(put)))),
+                kv("INVALID_ARGUMENT", "duplicate key given in txn request", s -> s.txn(txn(op(put), op(put)))),
                 kv(
                         "INVALID_ARGUMENT",
                         "too many operations in txn request",
-                        s ->
-                                s.txn(
-                                        txn(
-                                                Collections.nCopies(129, op(put))
-                                                        .toArray(RequestOp[]::new)))),
+                        s -> s.txn(txn(Collections.nCopies(129, op(put)).toArray(RequestOp[]::new)))),
                 kv(
                         "INVALID_ARGUMENT",
                         "request is too large",
@@ -136,11 +128,9 @@ class GrpcErrorsTest {
                 kv(
                         "OUT_OF_RANGE",
                         "mvcc: required revision is a future revision",
-                        s -> s.compact(CompactionRequest.newBuilder().setRevision(99).build())),
-                kv(
-                        "OUT_OF_RANGE",
-                        "mvcc: required revision has been compacted",
-                        GrpcErrorsTest::compactTwice));
+                        s -> s.compact(
+                                CompactionRequest.newBuilder().setRevision(99).build())),
+                kv("OUT_OF_RANGE", "mvcc: required revision has been compacted", GrpcErrorsTest::compactTwice));
     }
 
     /**
@@ -154,21 +144,14 @@ class GrpcErrorsTest {
 
     @ParameterizedTest
     @MethodSource({"kvRefusals", "refusalsByLimits"})
-    void aRefusedKvCallHasEtcdsCodeAndText(
-            String code, String text, Consumer<KVGrpc.KVBlockingStub> call) {
+    void aRefusedKvCallHasEtcdsCodeAndText(String code, String text, Consumer<KVGrpc.KVBlockingStub> call) {
         assertRefused(code, "etcdserver: " + text, () -> call.accept(kv()));
     }
 
     static Stream<Arguments> memberRefusals() {
         return Stream.of(
-                member(
-                        "INVALID_ARGUMENT",
-                        "given member URLs are invalid",
-                        Rejection.BAD_MEMBER_URLS),
-                member(
-                        "FAILED_PRECONDITION",
-                        "Peer URLs already exists",
-                        Rejection.PEER_URL_EXISTS),
+                member("INVALID_ARGUMENT", "given member URLs are invalid", Rejection.BAD_MEMBER_URLS),
+                member("FAILED_PRECONDITION", "Peer URLs already exists", Rejection.PEER_URL_EXISTS),
                 member("FAILED_PRECONDITION", "member ID already exist", Rejection.MEMBER_EXISTS),
                 member("NOT_FOUND", "member not found", Rejection.MEMBER_NOT_FOUND),
                 member(
@@ -176,18 +159,12 @@ class GrpcErrorsTest {
                         "re-configuration failed due to not enough started members",
                         Rejection.NOT_ENOUGH_STARTED_MEMBERS),
                 member("UNAVAILABLE", "unhealthy cluster", Rejection.UNHEALTHY_CLUSTER),
-                member(
-                        "FAILED_PRECONDITION",
-                        "can only promote a learner member",
-                        Rejection.NOT_A_LEARNER),
+                member("FAILED_PRECONDITION", "can only promote a learner member", Rejection.NOT_A_LEARNER),
                 member(
                         "FAILED_PRECONDITION",
                         "can only promote a learner member which is in sync with leader",
                         Rejection.LEARNER_NOT_READY),
-                member(
-                        "FAILED_PRECONDITION",
-                        "too many learner members in cluster",
-                        Rejection.TOO_MANY_LEARNERS),
+                member("FAILED_PRECONDITION", "too many learner members in cluster", Rejection.TOO_MANY_LEARNERS),
                 arguments(
                         "UNAVAILABLE",
                         "request timed out",
@@ -206,7 +183,8 @@ class GrpcErrorsTest {
     @MethodSource("memberRefusals")
     void aRefusedMemberCallHasEtcdsCodeAndText(String code, String text, Response answer) {
         port.members().setNextResult(answer);
-        var add = MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
+        var add =
+                MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
         assertRefused(
                 code,
                 "etcdserver: " + text,
@@ -219,11 +197,13 @@ class GrpcErrorsTest {
         assertRefused(
                 "NOT_FOUND",
                 "etcdserver: member not found",
-                () -> cluster.memberRemove(MemberRemoveRequest.newBuilder().setID(7).build()));
+                () -> cluster.memberRemove(
+                        MemberRemoveRequest.newBuilder().setID(7).build()));
         assertRefused(
                 "NOT_FOUND",
                 "etcdserver: member not found",
-                () -> cluster.memberPromote(MemberPromoteRequest.newBuilder().setID(7).build()));
+                () -> cluster.memberPromote(
+                        MemberPromoteRequest.newBuilder().setID(7).build()));
     }
 
     @Test
@@ -231,14 +211,9 @@ class GrpcErrorsTest {
         var maintenance = MaintenanceGrpc.newBlockingStub(channel);
         var toNobody = MoveLeaderRequest.newBuilder().setTargetID(7).build();
         assertRefused(
-                "FAILED_PRECONDITION",
-                "etcdserver: bad leader transferee",
-                () -> maintenance.moveLeader(toNobody));
+                "FAILED_PRECONDITION", "etcdserver: bad leader transferee", () -> maintenance.moveLeader(toNobody));
         port.replica().loseLeader();
-        assertRefused(
-                "FAILED_PRECONDITION",
-                "etcdserver: not leader",
-                () -> maintenance.moveLeader(toNobody));
+        assertRefused("FAILED_PRECONDITION", "etcdserver: not leader", () -> maintenance.moveLeader(toNobody));
     }
 
     @Test
@@ -250,8 +225,7 @@ class GrpcErrorsTest {
                 () -> kv().put(PutRequest.newBuilder().setKey(A).build()));
         assertRefused("UNAVAILABLE", "etcdserver: no leader", () -> kv().range(range().build()));
         assertThat(kv().range(range().setSerializable(true).build()).getCount()).isZero();
-        var status =
-                MaintenanceGrpc.newBlockingStub(channel).status(StatusRequest.getDefaultInstance());
+        var status = MaintenanceGrpc.newBlockingStub(channel).status(StatusRequest.getDefaultInstance());
         assertThat(status.getErrorsList()).containsExactly("etcdserver: no leader");
     }
 
@@ -296,28 +270,24 @@ class GrpcErrorsTest {
 
     @Test
     void aMemberListHasNoRevision() {
-        var header =
-                ClusterGrpc.newBlockingStub(channel)
-                        .memberList(MemberListRequest.getDefaultInstance())
-                        .getHeader();
+        var header = ClusterGrpc.newBlockingStub(channel)
+                .memberList(MemberListRequest.getDefaultInstance())
+                .getHeader();
         assertThat(header.getRevision()).isZero();
         assertThat(header.getRaftTerm()).isEqualTo(2);
         assertThat(header.getClusterId()).isEqualTo(0xcdf818194e3a8c32L);
     }
 
     private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static void assertRefused(String code, String text, Runnable call) {
         org.assertj.core.api.Assertions.assertThatThrownBy(call::run)
-                .isInstanceOfSatisfying(
-                        StatusRuntimeException.class,
-                        e -> {
-                            assertThat(e.getStatus().getDescription()).isEqualTo(text);
-                            assertThat(e.getStatus().getCode().name()).isEqualTo(code);
-                        });
+                .isInstanceOfSatisfying(StatusRuntimeException.class, e -> {
+                    assertThat(e.getStatus().getDescription()).isEqualTo(text);
+                    assertThat(e.getStatus().getCode().name()).isEqualTo(code);
+                });
     }
 
     private static Arguments kv(String code, String text, Consumer<KVGrpc.KVBlockingStub> call) {

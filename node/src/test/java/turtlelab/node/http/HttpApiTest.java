@@ -34,13 +34,14 @@ class HttpApiTest {
         port.replica().loseLeader();
         var answer = get("/health");
         assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body())
-                .isEqualTo("{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n");
+        assertThat(answer.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n");
     }
 
     @Test
     void aMemberWhoseNameIsNotKnownYetIsNotHealthyYet() throws Exception {
-        port.replica().execute(new Command.PublishMember(FakeReplica.SELF, "", List.of())).join();
+        port.replica()
+                .execute(new Command.PublishMember(FakeReplica.SELF, "", List.of()))
+                .join();
         var answer = get("/health");
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.body()).contains("NOT PUBLISHED YET");
@@ -52,9 +53,7 @@ class HttpApiTest {
             assertThat(get(path).status()).as(path).isEqualTo(200);
             assertThat(get(path).body()).as(path).isEqualTo("ok\n");
         }
-        assertThat(get("/readyz?verbose").body())
-                .isEqualTo(
-                        """
+        assertThat(get("/readyz?verbose").body()).isEqualTo("""
                         [+]data_corruption ok
                         [+]linearizable_read ok
                         [+]non_learner ok
@@ -78,10 +77,9 @@ class HttpApiTest {
     @Test
     void theVersionNamesTheApiTheClusterAndOurOwn() throws Exception {
         assertThat(get("/version").body())
-                .isEqualTo(
-                        "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\","
-                                + "\"storage\":\"3.5.0\","
-                                + "\"turtled\":\"0.0.1-test\"}");
+                .isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\","
+                        + "\"storage\":\"3.5.0\","
+                        + "\"turtled\":\"0.0.1-test\"}");
     }
 
     @Test
@@ -94,7 +92,8 @@ class HttpApiTest {
                 assertThat(answer.body()).isEqualTo("Method Not Allowed\n");
             }
         }
-        assertThat(TestHttpResponse.of("HEAD", port.url() + "/health", "").status()).isEqualTo(405);
+        assertThat(TestHttpResponse.of("HEAD", port.url() + "/health", "").status())
+                .isEqualTo(405);
     }
 
     @Test
@@ -110,9 +109,9 @@ class HttpApiTest {
         var answer = get("/v3//../health?a=1&b=2");
         assertThat(answer.status()).isEqualTo(301);
         assertThat(answer.header("Location")).isEqualTo("/health?a=1&b=2");
-        assertThat(answer.body())
-                .isEqualTo("<a href=\"/health?a=1&amp;b=2\">Moved Permanently</a>.\n\n");
-        assertThat(TestHttpResponse.of("PUT", port.url() + "//health", "").status()).isEqualTo(301);
+        assertThat(answer.body()).isEqualTo("<a href=\"/health?a=1&amp;b=2\">Moved Permanently</a>.\n\n");
+        assertThat(TestHttpResponse.of("PUT", port.url() + "//health", "").status())
+                .isEqualTo(301);
     }
 
     @Test
@@ -120,10 +119,8 @@ class HttpApiTest {
         for (var path : new String[] {"/health", "/nothing", "//health", "/v3/kv/range"}) {
             var answer = get(path);
             assertThat(answer.header("Access-Control-Allow-Origin")).as(path).isEqualTo("*");
-            assertThat(answer.header("Access-Control-Allow-Methods"))
-                    .isEqualTo("POST, GET, OPTIONS, PUT, DELETE");
-            assertThat(answer.header("Access-Control-Allow-Headers"))
-                    .isEqualTo("accept, content-type, authorization");
+            assertThat(answer.header("Access-Control-Allow-Methods")).isEqualTo("POST, GET, OPTIONS, PUT, DELETE");
+            assertThat(answer.header("Access-Control-Allow-Headers")).isEqualTo("accept, content-type, authorization");
         }
     }
 

@@ -43,13 +43,11 @@ class JetcdTest {
     @Test
     void whatWasPutIsRead() throws Exception {
         var first = wait(client.getKVClient().put(bytes("colour"), bytes("red")));
-        var second =
-                wait(
-                        client.getKVClient()
-                                .put(
-                                        bytes("colour"),
-                                        bytes("blue"),
-                                        PutOption.builder().withPrevKV().build()));
+        var second = wait(client.getKVClient()
+                .put(
+                        bytes("colour"),
+                        bytes("blue"),
+                        PutOption.builder().withPrevKV().build()));
         assertThat(first.getHeader().getRevision()).isEqualTo(2);
         assertThat(second.getPrevKv().getValue()).isEqualTo(bytes("red"));
         var read = get("colour");
@@ -65,9 +63,7 @@ class JetcdTest {
         }
         var options = GetOption.builder().isPrefix(true).withLimit(3).build();
         var read = wait(client.getKVClient().get(bytes("k"), options));
-        assertThat(read.getKvs())
-                .extracting(kv -> kv.getKey().toString(UTF_8))
-                .containsExactly("k0", "k1", "k2");
+        assertThat(read.getKvs()).extracting(kv -> kv.getKey().toString(UTF_8)).containsExactly("k0", "k1", "k2");
         assertThat(read.getCount()).isEqualTo(10);
         assertThat(read.isMore()).isTrue();
     }
@@ -75,18 +71,12 @@ class JetcdTest {
     @Test
     void aTransactionTakesOneBranch() throws Exception {
         wait(client.getKVClient().put(bytes("colour"), bytes("red")));
-        var done =
-                wait(
-                        client.getKVClient()
-                                .txn()
-                                .If(
-                                        new Cmp(
-                                                bytes("colour"),
-                                                Cmp.Op.EQUAL,
-                                                CmpTarget.value(bytes("green"))))
-                                .Then(Op.put(bytes("colour"), bytes("x"), PutOption.DEFAULT))
-                                .Else(Op.get(bytes("colour"), GetOption.DEFAULT))
-                                .commit());
+        var done = wait(client.getKVClient()
+                .txn()
+                .If(new Cmp(bytes("colour"), Cmp.Op.EQUAL, CmpTarget.value(bytes("green"))))
+                .Then(Op.put(bytes("colour"), bytes("x"), PutOption.DEFAULT))
+                .Else(Op.get(bytes("colour"), GetOption.DEFAULT))
+                .commit());
         assertThat(done.isSucceeded()).isFalse();
         assertThat(done.getGetResponses().getFirst().getKvs().getFirst().getValue())
                 .isEqualTo(bytes("red"));
@@ -139,7 +129,8 @@ class JetcdTest {
         var put = PutOption.builder().withLeaseId(id).build();
         wait(client.getKVClient().put(bytes("held"), bytes("x"), put));
         assertThat(wait(leases.keepAliveOnce(id)).getTTL()).isEqualTo(60);
-        var left = wait(leases.timeToLive(id, LeaseOption.builder().withAttachedKeys().build()));
+        var left = wait(
+                leases.timeToLive(id, LeaseOption.builder().withAttachedKeys().build()));
         assertThat(left.getTTL()).isBetween(50L, 60L);
         assertThat(left.getKeys()).containsExactly(bytes("held"));
         wait(leases.revoke(id));

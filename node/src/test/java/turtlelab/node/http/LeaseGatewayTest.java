@@ -8,10 +8,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the Lease service as JSON, against responses recorded from etcd 3.4.23. */
 class LeaseGatewayTest {
-    private static final String HEADER =
-            "\"header\":{\"cluster_id\":\"14841639068965178418\","
-                    + "\"member_id\":\"10276657743932975437\","
-                    + "\"revision\":\"%d\",\"raft_term\":\"2\"}";
+    private static final String HEADER = "\"header\":{\"cluster_id\":\"14841639068965178418\","
+            + "\"member_id\":\"10276657743932975437\","
+            + "\"revision\":\"%d\",\"raft_term\":\"2\"}";
 
     private TestPort port;
 
@@ -58,8 +57,7 @@ class LeaseGatewayTest {
         post("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}");
         assertThat(post("/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
                 .matches(".*\"TTL\":\"5[89]\",\"grantedTTL\":\"60\",\"keys\":\\[\"YQ==\"]}");
-        assertThat(post("/lease/timetolive", "{\"ID\":7}"))
-                .matches(".*\"TTL\":\"5[89]\",\"grantedTTL\":\"60\"}");
+        assertThat(post("/lease/timetolive", "{\"ID\":7}")).matches(".*\"TTL\":\"5[89]\",\"grantedTTL\":\"60\"}");
         assertThat(post("/lease/timetolive", "{\"ID\":99,\"keys\":true}"))
                 .isEqualTo("200 {" + header(2) + ",\"ID\":\"99\",\"TTL\":\"-1\"}");
     }
@@ -83,8 +81,7 @@ class LeaseGatewayTest {
         var gone = "{\"result\":{" + header(1) + ",\"ID\":\"99\"}}\n";
         var alive = "{\"result\":{" + header(1) + ",\"ID\":\"7\",\"TTL\":\"60\"}}\n";
         assertThat(post("/lease/keepalive", "{\"ID\":7}")).isEqualTo("200 " + alive);
-        assertThat(post("/lease/keepalive", "{\"ID\":99}{\"ID\":7}"))
-                .isEqualTo("200 " + gone + alive);
+        assertThat(post("/lease/keepalive", "{\"ID\":99}{\"ID\":7}")).isEqualTo("200 " + gone + alive);
         assertThat(post("/kv/lease/keepalive", "{\"ID\":7}")).isEqualTo("404 Not Found\n");
         assertThat(TestHttpResponse.get(port.url() + "/metrics").body())
                 .contains("etcd_debugging_lease_renewed_total 2");

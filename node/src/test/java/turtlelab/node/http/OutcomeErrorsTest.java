@@ -39,7 +39,8 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 /** Tests the exact code and text of errors caused by the cluster's state, not by the request. */
 class OutcomeErrorsTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
-    private static final RangeRequest RANGE = RangeRequest.newBuilder().setKey(A).build();
+    private static final RangeRequest RANGE =
+            RangeRequest.newBuilder().setKey(A).build();
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(A).build();
 
     private TestPort port;
@@ -75,8 +76,7 @@ class OutcomeErrorsTest {
             delimiter = '|',
             value = {
                 "TIMED_OUT | etcdserver: request timed out",
-                "LEADER_LOST | etcdserver: request timed out, possibly due to previous leader"
-                        + " failure"
+                "LEADER_LOST | etcdserver: request timed out, possibly due to previous leader" + " failure"
             })
     void anIndeterminateOutcomeIsUnavailable(Outcome.Reason reason, String text) {
         port.replica().failWithUnknown(reason);
@@ -98,15 +98,10 @@ class OutcomeErrorsTest {
 
     @Test
     void aLeaseIsRefusedWithItsReason() {
-        var leases =
-                LeaseGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
+        var leases = LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         var seven = LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build();
         assertThat(leases.leaseGrant(seven).getID()).isEqualTo(7);
-        assertRefused(
-                "FAILED_PRECONDITION",
-                "etcdserver: lease already exists",
-                () -> leases.leaseGrant(seven));
+        assertRefused("FAILED_PRECONDITION", "etcdserver: lease already exists", () -> leases.leaseGrant(seven));
         assertRefused(
                 "OUT_OF_RANGE",
                 "etcdserver: too large lease TTL",
@@ -114,7 +109,8 @@ class OutcomeErrorsTest {
         assertRefused(
                 "NOT_FOUND",
                 "etcdserver: requested lease not found",
-                () -> leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(8).build()));
+                () -> leases.leaseRevoke(
+                        LeaseRevokeRequest.newBuilder().setID(8).build()));
     }
 
     @Test
@@ -123,15 +119,15 @@ class OutcomeErrorsTest {
         var text = "etcdserver: rpc not supported for learner";
         assertRefused("UNAVAILABLE", text, () -> kv().put(PUT));
         assertRefused("UNAVAILABLE", text, () -> kv().range(RANGE));
-        assertThat(kv().range(RANGE.toBuilder().setSerializable(true).build()).getCount()).isZero();
+        assertThat(kv().range(RANGE.toBuilder().setSerializable(true).build()).getCount())
+                .isZero();
     }
 
     @Test
     void aMembershipChangeBesideAnotherIsSafeToRepeat() {
-        port.members()
-                .setNextResult(
-                        new Response.Failed(new Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
-        var add = MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
+        port.members().setNextResult(new Response.Failed(new Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
+        var add =
+                MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
         assertRefused(
                 "UNAVAILABLE",
                 "etcdserver: another membership change is in progress",
@@ -141,7 +137,9 @@ class OutcomeErrorsTest {
     @Test
     void aLeadershipTransferTimeoutIsReported() {
         var urls = List.of("http://127.0.0.9:1");
-        port.replica().change(new MembershipChange.AddVoter(new MemberId(7), urls)).join();
+        port.replica()
+                .change(new MembershipChange.AddVoter(new MemberId(7), urls))
+                .join();
         port.replica().refuseTransfers(RaftRefusal.TRANSFER_TIMED_OUT);
         var toAnother = MoveLeaderRequest.newBuilder().setTargetID(7).build();
         assertRefused(
@@ -151,17 +149,13 @@ class OutcomeErrorsTest {
     }
 
     private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static void assertRefused(String code, String text, Runnable call) {
-        assertThatThrownBy(call::run)
-                .isInstanceOfSatisfying(
-                        StatusRuntimeException.class,
-                        e -> {
-                            assertThat(e.getStatus().getDescription()).isEqualTo(text);
-                            assertThat(e.getStatus().getCode().name()).isEqualTo(code);
-                        });
+        assertThatThrownBy(call::run).isInstanceOfSatisfying(StatusRuntimeException.class, e -> {
+            assertThat(e.getStatus().getDescription()).isEqualTo(text);
+            assertThat(e.getStatus().getCode().name()).isEqualTo(code);
+        });
     }
 }

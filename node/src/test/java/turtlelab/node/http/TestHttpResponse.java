@@ -12,26 +12,19 @@ import turtlelab.common.base.TestTimeouts;
 
 /** One HTTP exchange, as a client sees it. */
 record TestHttpResponse(HttpResponse<String> response) {
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(Duration.ofSeconds(10))
-                    .build();
+    private static final HttpClient CLIENT = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(10))
+            .build();
 
     static TestHttpResponse get(String url) throws IOException, InterruptedException {
         return of("GET", url, "");
     }
 
-    static TestHttpResponse of(String method, String url, String body)
-            throws IOException, InterruptedException {
-        var request =
-                HttpRequest.newBuilder(URI.create(url))
-                        .timeout(TestTimeouts.ofSeconds(20))
-                        .method(
-                                method,
-                                body.isEmpty()
-                                        ? BodyPublishers.noBody()
-                                        : BodyPublishers.ofString(body));
+    static TestHttpResponse of(String method, String url, String body) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(url))
+                .timeout(TestTimeouts.ofSeconds(20))
+                .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         return new TestHttpResponse(CLIENT.send(request.build(), BodyHandlers.ofString()));
     }
 

@@ -33,25 +33,19 @@ public final class TestPort implements AutoCloseable {
     }
 
     TestPort(RequestLimits limits, AccessRules access) throws Exception {
-        port =
-                ClientPort.open(
-                        new ClientPort.Settings(
-                                new ListenAddresses(List.of(new InetSocketAddress(HOST, 0))),
-                                new ListenAddresses(List.of()),
-                                new ListenAddresses(List.of()),
-                                limits,
-                                KeepalivePolicy.STANDARD,
-                                "0.0.1-test",
-                                ELECTION_TIMEOUT,
-                                access),
-                        new ClientServices(
-                                replica,
-                                members,
-                                StandaloneLessor.of(replica),
-                                watchHub,
-                                new ThrowingHandler()),
-                        RouteModule.NONE,
-                        TimeSource.SYSTEM);
+        port = ClientPort.open(
+                new ClientPort.Settings(
+                        new ListenAddresses(List.of(new InetSocketAddress(HOST, 0))),
+                        new ListenAddresses(List.of()),
+                        new ListenAddresses(List.of()),
+                        limits,
+                        KeepalivePolicy.STANDARD,
+                        "0.0.1-test",
+                        ELECTION_TIMEOUT,
+                        access),
+                new ClientServices(replica, members, StandaloneLessor.of(replica), watchHub, new ThrowingHandler()),
+                RouteModule.NONE,
+                TimeSource.SYSTEM);
     }
 
     FakeReplica replica() {

@@ -40,35 +40,31 @@ class WebSocketIT {
         }
     }
 
-    private static final List<Exchange> SCRIPT =
-            List.of(
-                    new Exchange("/v3/kv/put", 1, PUT),
-                    new Exchange("/v3/kv/put", 1, "{\"key\":\"Zm9v\",", "\"value\":\"YmF6\"}"),
-                    new Exchange("/v3/kv/put", 1, "{}"),
-                    new Exchange("/v3/kv/put", 1, "{bad"),
-                    new Exchange("/v3/kv/range", 1, "{\"key\":\"Zm9v\"}"),
-                    new Exchange("/v3beta/kv/range", 1, "{\"key\":\"Zm9v\"}"),
-                    new Exchange("/v3/kv/lease/leases", 1, "{}"),
-                    new Exchange(
-                            "/v3/watch",
-                            2,
-                            "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"1\"}}"),
-                    new Exchange(
-                            "/v3/watch",
-                            3,
-                            "{\"create_request\":{\"key\":\"YQ==\"}}"
-                                    + "{\"create_request\":{\"key\":\"Yg==\"}}",
-                            "{\"cancel_request\":{\"watch_id\":\"1\"}}"),
-                    new Exchange(
-                            "/v3/watch",
-                            2,
-                            "{\"create_request\":{\"key\":\"YQ==\"}}",
-                            "",
-                            "{\"create_request\":{\"key\":\"Yg==\"}}"),
-                    new Exchange("/v3/watch", 1, "{bad"),
-                    new Exchange("/v3/lease/keepalive", 2, "{\"ID\":\"1234\"}", "{\"ID\":\"5\"}"));
+    private static final List<Exchange> SCRIPT = List.of(
+            new Exchange("/v3/kv/put", 1, PUT),
+            new Exchange("/v3/kv/put", 1, "{\"key\":\"Zm9v\",", "\"value\":\"YmF6\"}"),
+            new Exchange("/v3/kv/put", 1, "{}"),
+            new Exchange("/v3/kv/put", 1, "{bad"),
+            new Exchange("/v3/kv/range", 1, "{\"key\":\"Zm9v\"}"),
+            new Exchange("/v3beta/kv/range", 1, "{\"key\":\"Zm9v\"}"),
+            new Exchange("/v3/kv/lease/leases", 1, "{}"),
+            new Exchange("/v3/watch", 2, "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"1\"}}"),
+            new Exchange(
+                    "/v3/watch",
+                    3,
+                    "{\"create_request\":{\"key\":\"YQ==\"}}" + "{\"create_request\":{\"key\":\"Yg==\"}}",
+                    "{\"cancel_request\":{\"watch_id\":\"1\"}}"),
+            new Exchange(
+                    "/v3/watch",
+                    2,
+                    "{\"create_request\":{\"key\":\"YQ==\"}}",
+                    "",
+                    "{\"create_request\":{\"key\":\"Yg==\"}}"),
+            new Exchange("/v3/watch", 1, "{bad"),
+            new Exchange("/v3/lease/keepalive", 2, "{\"ID\":\"1234\"}", "{\"ID\":\"5\"}"));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private TestPort port;
 
@@ -101,8 +97,7 @@ class WebSocketIT {
         }
 
         @Override
-        public @Nullable CompletionStage<?> onText(
-                WebSocket from, CharSequence data, boolean last) {
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
             text.append(data);
             if (last) {
                 received.add(text.toString());
@@ -125,7 +120,9 @@ class WebSocketIT {
 
         /** Returns whether the message was written to the socket. */
         boolean send(String message) {
-            return socket.sendText(message, true).handle((_, failure) -> failure == null).join();
+            return socket.sendText(message, true)
+                    .handle((_, failure) -> failure == null)
+                    .join();
         }
 
         String next() throws InterruptedException {
@@ -140,8 +137,7 @@ class WebSocketIT {
         }
     }
 
-    private static List<String> run(InetSocketAddress server, Exchange exchange)
-            throws InterruptedException {
+    private static List<String> run(InetSocketAddress server, Exchange exchange) throws InterruptedException {
         try (var client = new Client(server, exchange.path())) {
             for (var message : exchange.messages()) {
                 if (!client.send(message)) {

@@ -23,9 +23,7 @@ class EntrySummaryTest {
 
     @Test
     void aWriteShowsTheBeginningOfItsKeyAndNotItsValue() {
-        var put =
-                new Operation.Put(
-                        Bytes.utf8("k".repeat(200)), Bytes.utf8("v"), 0, false, false, false);
+        var put = new Operation.Put(Bytes.utf8("k".repeat(200)), Bytes.utf8("v"), 0, false, false, false);
         assertThat(summary(new Command.Write(put)))
                 .isEqualTo(new RaftStatusReport.LogLine(7, 2, "put", "k".repeat(80)));
         var txn = new Operation.Txn(List.of(), List.of(put), List.of());

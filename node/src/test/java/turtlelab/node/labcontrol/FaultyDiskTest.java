@@ -13,12 +13,10 @@ class FaultyDiskTest {
     void healingReleasesASyncThatIsBeingDelayed() throws Exception {
         var disk = new FaultyDisk(Clock.SYSTEM);
         disk.set(new NodeFaults(false, false, 86_400_000, 0, 1));
-        var sync =
-                new FutureTask<>(
-                        () -> {
-                            disk.sync("file", () -> {});
-                            return true;
-                        });
+        var sync = new FutureTask<>(() -> {
+            disk.sync("file", () -> {});
+            return true;
+        });
         var thread = Thread.ofPlatform().daemon().name("sync").start(sync);
         eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
 

@@ -28,9 +28,10 @@ import turtlelab.node.consensus.raft.RaftRules;
 
 class LabControlServerTest {
     private static final NodeFaults A_DAY_AHEAD = new NodeFaults(false, false, 0, 86_400_000, 1);
-    private static final LabControlServer.Inspector NO_INSPECTOR =
-            (_, _) -> ControlSocketServer.NOT_UNDERSTOOD;
-    @TempDir Path data;
+    private static final LabControlServer.Inspector NO_INSPECTOR = (_, _) -> ControlSocketServer.NOT_UNDERSTOOD;
+
+    @TempDir
+    Path data;
 
     @Test
     void aNodeOutsideALabHasNoControlServer() {
@@ -48,7 +49,8 @@ class LabControlServerTest {
         lab.listen(NO_INSPECTOR);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)))
                 .isEqualTo("rw-------");
-        assertThat(LabControlServer.forward(data, A_DAY_AHEAD.line(), System.err)).isZero();
+        assertThat(LabControlServer.forward(data, A_DAY_AHEAD.line(), System.err))
+                .isZero();
         assertThat(lab.time().now()).isAfter(TimeSource.SYSTEM.now().plusSeconds(80_000));
     }
 
@@ -56,14 +58,7 @@ class LabControlServerTest {
     void theLabsClockStopsTheTimeOfTheClusterAndNotThatOfTheMachine() throws Exception {
         var file = data.resolve("clock");
         var time =
-                new LabControlServer(
-                                Map.of(
-                                        LabSocket.VARIABLE,
-                                        "on",
-                                        LabClock.VARIABLE,
-                                        file.toString()),
-                                data)
-                        .time();
+                new LabControlServer(Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, file.toString()), data).time();
         assertThat(time.isSlowed()).isFalse();
         LabClock.open(file, Clock.SYSTEM).set(ClockSpeed.HAND, Duration.ZERO);
         long cluster = time.ofCluster().nanos();
@@ -75,9 +70,8 @@ class LabControlServerTest {
 
     @Test
     void theLabClockIsIgnoredUnlessLabControlIsEnabled() {
-        var lab =
-                new LabControlServer(
-                        Map.of(LabClock.VARIABLE, data.resolve("clock").toString()), data);
+        var lab = new LabControlServer(
+                Map.of(LabClock.VARIABLE, data.resolve("clock").toString()), data);
         assertThat(lab.time().ofCluster()).isSameAs(TimeSource.SYSTEM);
         assertThat(data).isEmptyDirectory();
     }
@@ -85,19 +79,17 @@ class LabControlServerTest {
     @Test
     void theMonotonicClockDriftsAndNeverJumps() {
         var real = new AtomicLong(1000);
-        var time =
-                new FaultyTime(
-                        new TimeSource() {
-                            @Override
-                            public long nanos() {
-                                return real.get();
-                            }
+        var time = new FaultyTime(new TimeSource() {
+            @Override
+            public long nanos() {
+                return real.get();
+            }
 
-                            @Override
-                            public Instant now() {
-                                return Instant.EPOCH;
-                            }
-                        });
+            @Override
+            public Instant now() {
+                return Instant.EPOCH;
+            }
+        });
         time.set(A_DAY_AHEAD.and(new NodeFaults(false, false, 0, 0, 2)));
         real.addAndGet(100);
         assertThat(time.nanos()).isEqualTo(1200);

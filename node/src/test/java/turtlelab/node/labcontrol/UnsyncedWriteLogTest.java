@@ -17,21 +17,21 @@ import turtlelab.node.storage.files.DiskFolder;
 import turtlelab.node.storage.files.StateFile;
 
 class UnsyncedWriteLogTest {
-    @TempDir Path folder;
-    private long now;
-    private final FaultyDisk disk =
-            new FaultyDisk(
-                    new Clock() {
-                        @Override
-                        public long nanos() {
-                            return now;
-                        }
+    @TempDir
+    Path folder;
 
-                        @Override
-                        public void pause(Duration length) {
-                            now += length.toNanos();
-                        }
-                    });
+    private long now;
+    private final FaultyDisk disk = new FaultyDisk(new Clock() {
+        @Override
+        public long nanos() {
+            return now;
+        }
+
+        @Override
+        public void pause(Duration length) {
+            now += length.toNanos();
+        }
+    });
 
     @Test
     void overwritesAndAppendsAfterTheLastSyncAreUndone() throws IOException {

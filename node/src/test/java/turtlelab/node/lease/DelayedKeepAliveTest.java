@@ -18,8 +18,7 @@ class DelayedKeepAliveTest {
         var replica = new FakeReplica();
         var time = new ManualNodeTime();
         var desk = new PrimaryLessor(replica, time);
-        desk.roleChanged(
-                new RoleChange(RaftRole.LEADER, replica.status().term(), FakeReplica.SELF));
+        desk.roleChanged(new RoleChange(RaftRole.LEADER, replica.status().term(), FakeReplica.SELF));
         replica.execute(new Command.GrantLease(7, 10)).join();
         desk.tick();
         replica.holdReads();

@@ -12,16 +12,14 @@ final class FakeLeaseForwarder implements LeaseForwarder {
     private CompletableFuture<Optional<List<LeaseResult>>> next = new CompletableFuture<>();
 
     @Override
-    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
-            MemberInfo leader, List<Long> leases) {
+    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(MemberInfo leader, List<Long> leases) {
         asked.add(leases);
         next = new CompletableFuture<>();
         return next;
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-            MemberInfo leader, TimeToLiveRequest request) {
+    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(MemberInfo leader, TimeToLiveRequest request) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 

@@ -26,16 +26,14 @@ class ForwardedKeepAliveTest {
     private final FakeReplica replica = new FakeReplica();
     private final ManualNodeTime time = new ManualNodeTime();
     private final List<MemberId> called = new ArrayList<>();
-    private final Lessor lessor =
-            new Lessor(
-                    replica,
-                    new UnresponsiveLeader(),
-                    new Lessor.Options(time, new Random(1), Duration.ofSeconds(1), TIMEOUT));
+    private final Lessor lessor = new Lessor(
+            replica, new UnresponsiveLeader(), new Lessor.Options(time, new Random(1), Duration.ofSeconds(1), TIMEOUT));
 
     @BeforeEach
     void followTheFirstLeader() {
         for (var id : List.of(FIRST, SECOND)) {
-            replica.change(new MembershipChange.AddVoter(id, List.of("http://n" + id))).join();
+            replica.change(new MembershipChange.AddVoter(id, List.of("http://n" + id)))
+                    .join();
         }
         replica.follow(FIRST);
     }
@@ -66,15 +64,13 @@ class ForwardedKeepAliveTest {
 
     private final class UnresponsiveLeader implements LeaseForwarder {
         @Override
-        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
-                MemberInfo leader, List<Long> leases) {
+        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(MemberInfo leader, List<Long> leases) {
             called.add(leader.id());
             return new CompletableFuture<>();
         }
 
         @Override
-        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-                MemberInfo leader, TimeToLiveRequest request) {
+        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(MemberInfo leader, TimeToLiveRequest request) {
             return new CompletableFuture<>();
         }
     }

@@ -149,29 +149,25 @@ class LessorTest {
         lead();
         assertThat(lessor.grant(0, -5, AuthInfo.ANONYMOUS).join().ttlSeconds()).isEqualTo(2);
         assertThat(lessor.grant(0, 1, AuthInfo.ANONYMOUS).join().id()).isPositive();
-        assertThat(
-                        lessor(Duration.ofMillis(1001))
-                                .grant(5, 0, AuthInfo.ANONYMOUS)
-                                .join()
-                                .ttlSeconds())
+        assertThat(lessor(Duration.ofMillis(1001))
+                        .grant(5, 0, AuthInfo.ANONYMOUS)
+                        .join()
+                        .ttlSeconds())
                 .isEqualTo(2);
-        assertThat(
-                        lessor(Duration.ofMillis(1400))
-                                .grant(6, 0, AuthInfo.ANONYMOUS)
-                                .join()
-                                .ttlSeconds())
+        assertThat(lessor(Duration.ofMillis(1400))
+                        .grant(6, 0, AuthInfo.ANONYMOUS)
+                        .join()
+                        .ttlSeconds())
                 .isEqualTo(3);
-        assertThat(lessor.grant(-9, 9_000_000_000L, AuthInfo.ANONYMOUS).join().id()).isEqualTo(-9);
+        assertThat(lessor.grant(-9, 9_000_000_000L, AuthInfo.ANONYMOUS).join().id())
+                .isEqualTo(-9);
         lessor.tick();
         assertThat(lessor.keepAlive(-9).join()).isEqualTo(running(9_000_000_000L, 9_000_000_000L));
         assertThat(lessor.grant(9, 9_000_000_001L, AuthInfo.ANONYMOUS).join().outcome())
                 .isInstanceOfSatisfying(
                         Outcome.Applied.class,
-                        applied ->
-                                assertThat(applied.result())
-                                        .isEqualTo(
-                                                new ApplyResult.Refused(
-                                                        Rejection.LEASE_TTL_TOO_LARGE)));
+                        applied -> assertThat(applied.result())
+                                .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_TTL_TOO_LARGE)));
     }
 
     @Test
@@ -252,14 +248,10 @@ class LessorTest {
         for (int i = 0; i < LeaseBatcher.MAX_WAITING; i++) {
             results.add(lessor.keepAlive(i));
         }
-        assertThat(lessor.keepAlive(1).join())
-                .isEqualTo(new LeaseResult.Failed(RaftRefusal.OVERLOADED));
+        assertThat(lessor.keepAlive(1).join()).isEqualTo(new LeaseResult.Failed(RaftRefusal.OVERLOADED));
         lessor.close();
         assertThat(results)
-                .allSatisfy(
-                        answer ->
-                                assertThat(answer.join())
-                                        .isEqualTo(new LeaseResult.Failed(RaftRefusal.STOPPED)));
+                .allSatisfy(answer -> assertThat(answer.join()).isEqualTo(new LeaseResult.Failed(RaftRefusal.STOPPED)));
     }
 
     @Test
@@ -271,11 +263,8 @@ class LessorTest {
             assertThat(unlucky.grant(8, 10, AuthInfo.ANONYMOUS).join().outcome())
                     .isInstanceOfSatisfying(
                             Outcome.Applied.class,
-                            told ->
-                                    assertThat(told.result())
-                                            .isEqualTo(
-                                                    new ApplyResult.Refused(
-                                                            Rejection.LEASE_EXISTS)));
+                            told -> assertThat(told.result())
+                                    .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_EXISTS)));
         }
         assertThat(leases()).containsExactly(7L, 8L);
     }
@@ -286,19 +275,17 @@ class LessorTest {
         var inside = new AtomicInteger();
         var most = new AtomicInteger();
         var second = new CountDownLatch(2);
-        RandomGenerator random =
-                () -> {
-                    most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                    second.countDown();
-                    awaitBriefly(second);
-                    return 2L * inside.getAndDecrement() + 4 * second.getCount();
-                };
+        RandomGenerator random = () -> {
+            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+            second.countDown();
+            awaitBriefly(second);
+            return 2L * inside.getAndDecrement() + 4 * second.getCount();
+        };
         try (var shared = lessor(Duration.ofSeconds(1), random)) {
             var clients = new ArrayList<Thread>();
             for (int i = 0; i < 2; i++) {
-                clients.add(
-                        Thread.ofVirtual()
-                                .start(() -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join()));
+                clients.add(Thread.ofVirtual()
+                        .start(() -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join()));
             }
             for (var client : clients) {
                 client.join();
@@ -320,8 +307,7 @@ class LessorTest {
     }
 
     private Lessor lessor(Duration electionTimeout, RandomGenerator random) {
-        return new Lessor(
-                replica, other, new Lessor.Options(time, random, electionTimeout, TIMEOUT));
+        return new Lessor(replica, other, new Lessor.Options(time, random, electionTimeout, TIMEOUT));
     }
 
     private void lead() {
@@ -349,7 +335,9 @@ class LessorTest {
     }
 
     private List<Long> leases() {
-        return replica.state().leases().grantedFrom(0).stream().map(each -> each.id()).toList();
+        return replica.state().leases().grantedFrom(0).stream()
+                .map(each -> each.id())
+                .toList();
     }
 
     private void put(String key, long lease) {

@@ -25,15 +25,10 @@ public final class SimulatedLessors implements LeaseForwarder {
 
     /** Starts the lessor of a member. */
     public void add(LocalReplica replica, Duration electionTimeout) {
-        var lessor =
-                new Lessor(
-                        replica,
-                        this,
-                        new Lessor.Options(
-                                scheduler,
-                                new SplittableRandom(1),
-                                electionTimeout,
-                                replica.requestTimeout()));
+        var lessor = new Lessor(
+                replica,
+                this,
+                new Lessor.Options(scheduler, new SplittableRandom(1), electionTimeout, replica.requestTimeout()));
         replica.onRoleChange(lessor::roleChanged);
         lessors.put(replica.self(), lessor);
         tick(lessor);
@@ -48,19 +43,13 @@ public final class SimulatedLessors implements LeaseForwarder {
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
-            MemberInfo leader, List<Long> leases) {
-        return delayed(leases)
-                .thenCompose(of(leader.id())::keepAliveAsLeader)
-                .thenCompose(this::delayed);
+    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(MemberInfo leader, List<Long> leases) {
+        return delayed(leases).thenCompose(of(leader.id())::keepAliveAsLeader).thenCompose(this::delayed);
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-            MemberInfo leader, TimeToLiveRequest request) {
-        return delayed(request)
-                .thenCompose(of(leader.id())::timeToLiveAsLeader)
-                .thenCompose(this::delayed);
+    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(MemberInfo leader, TimeToLiveRequest request) {
+        return delayed(request).thenCompose(of(leader.id())::timeToLiveAsLeader).thenCompose(this::delayed);
     }
 
     private <T> CompletableFuture<T> delayed(T message) {

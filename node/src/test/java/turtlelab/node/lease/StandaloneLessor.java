@@ -18,11 +18,7 @@ public final class StandaloneLessor {
     /** Creates an unstarted lessor that leads in the replica's current term. */
     public static Lessor of(Replica replica) {
         var options =
-                new Lessor.Options(
-                        TimeSource.SYSTEM,
-                        new Random(1),
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(7));
+                new Lessor.Options(TimeSource.SYSTEM, new Random(1), Duration.ofSeconds(1), Duration.ofSeconds(7));
         var lessor = new Lessor(replica, new NoForwarder(), options);
         var term = replica.status().term();
         lessor.roleChanged(new RoleChange(RaftRole.LEADER, term, replica.self()));
@@ -31,14 +27,12 @@ public final class StandaloneLessor {
 
     private static final class NoForwarder implements LeaseForwarder {
         @Override
-        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
-                MemberInfo leader, List<Long> leases) {
+        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(MemberInfo leader, List<Long> leases) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
 
         @Override
-        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-                MemberInfo leader, TimeToLiveRequest request) {
+        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(MemberInfo leader, TimeToLiveRequest request) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
     }

@@ -79,12 +79,11 @@ class V2ExpiryTest {
 
         @Override
         public void onResults(List<V2Result> results) {
-            results.forEach(
-                    answer -> {
-                        if (answer instanceof V2Result.Expired(var events, _)) {
-                            sizes.add(events.size());
-                        }
-                    });
+            results.forEach(answer -> {
+                if (answer instanceof V2Result.Expired(var events, var _)) {
+                    sizes.add(events.size());
+                }
+            });
         }
 
         @Override

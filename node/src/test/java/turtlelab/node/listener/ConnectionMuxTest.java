@@ -24,8 +24,7 @@ import turtlelab.node.base.TimeSource;
 import turtlelab.node.tls.AcceptedConnection;
 
 class ConnectionMuxTest {
-    private static final String LARGE_HEADERS =
-            "GET /hello HTTP/1.1\r\nHost: a\r\nToken: " + "a".repeat(1_000_000);
+    private static final String LARGE_HEADERS = "GET /hello HTTP/1.1\r\nHost: a\r\nToken: " + "a".repeat(1_000_000);
     private static final String HOST = "127.7.0.12";
     private static final byte[] MAGIC = "MAGIC\n".getBytes(US_ASCII);
     private static final String GET = "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
@@ -206,10 +205,8 @@ class ConnectionMuxTest {
 
     @Test
     void everyAddressOfAPortIsServed() throws Exception {
-        var addresses =
-                List.of(new InetSocketAddress(HOST, 0), new InetSocketAddress("127.7.0.13", 0));
-        try (var both =
-                ConnectionMux.open(port(addresses), protocolRoutes(), ConnectionMuxTest::routes)) {
+        var addresses = List.of(new InetSocketAddress(HOST, 0), new InetSocketAddress("127.7.0.13", 0));
+        try (var both = ConnectionMux.open(port(addresses), protocolRoutes(), ConnectionMuxTest::routes)) {
             for (var address : both.addresses()) {
                 try (var socket = new Socket(address.getAddress(), address.getPort())) {
                     socket.getOutputStream().write(GET.getBytes(US_ASCII));
@@ -223,17 +220,10 @@ class ConnectionMuxTest {
     void anAddressInUseFailsWithEtcdsMessageAndNothingStaysBound() throws Exception {
         var taken = mux.addresses().getFirst();
         var free = new InetSocketAddress("127.7.0.13", taken.getPort());
-        assertThatThrownBy(
-                        () ->
-                                ConnectionMux.open(
-                                        port(List.of(free, taken)),
-                                        protocolRoutes(),
-                                        ConnectionMuxTest::routes))
+        assertThatThrownBy(() ->
+                        ConnectionMux.open(port(List.of(free, taken)), protocolRoutes(), ConnectionMuxTest::routes))
                 .isInstanceOf(BindException.class)
-                .hasMessage(
-                        "listen tcp 127.7.0.12:"
-                                + taken.getPort()
-                                + ": bind: address already in use");
+                .hasMessage("listen tcp 127.7.0.12:" + taken.getPort() + ": bind: address already in use");
         ConnectionMux.open(port(List.of(free)), protocolRoutes(), ConnectionMuxTest::routes)
                 .close();
     }
@@ -242,9 +232,7 @@ class ConnectionMuxTest {
     void afterClosingTheAddressIsFree() throws Exception {
         var address = mux.addresses().getFirst();
         mux.close();
-        mux =
-                ConnectionMux.open(
-                        port(List.of(address)), protocolRoutes(), ConnectionMuxTest::routes);
+        mux = ConnectionMux.open(port(List.of(address)), protocolRoutes(), ConnectionMuxTest::routes);
         assertThat(exchange(GET)).startsWith("HTTP/1.1 200");
     }
 

@@ -8,8 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProtocolMatcherTest {
-    private static final ProtocolMatcher MAGIC =
-            ProtocolMatcher.startsWith(new byte[] {'M', 'A', 'G'});
+    private static final ProtocolMatcher MAGIC = ProtocolMatcher.startsWith(new byte[] {'M', 'A', 'G'});
     private static final ProtocolMatcher HTTP = new Http1Matcher(64);
 
     @Test
@@ -26,8 +25,7 @@ class ProtocolMatcherTest {
     void aPrefaceIsHttp2AndAPriRequestIsNot() {
         assertThat(match(ProtocolMatcher.HTTP2, "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"))
                 .isEqualTo(ProtocolMatch.YES);
-        assertThat(match(ProtocolMatcher.HTTP2, "PRI * HTTP/2.0\r\n"))
-                .isEqualTo(ProtocolMatch.NEED_MORE);
+        assertThat(match(ProtocolMatcher.HTTP2, "PRI * HTTP/2.0\r\n")).isEqualTo(ProtocolMatch.NEED_MORE);
         assertThat(match(ProtocolMatcher.HTTP2, "PRINT /a HTTP/1.1")).isEqualTo(ProtocolMatch.NO);
     }
 
@@ -35,8 +33,7 @@ class ProtocolMatcherTest {
     void httpMatchesOnceTheHeadersAreComplete() {
         assertThat(match(HTTP, "G")).isEqualTo(ProtocolMatch.NEED_MORE);
         assertThat(match(HTTP, "GET / HTTP/1.1\r\nHost: a\r\n")).isEqualTo(ProtocolMatch.NEED_MORE);
-        assertThat(match(HTTP, "GET / HTTP/1.1\r\nHost: a\r\n\r"))
-                .isEqualTo(ProtocolMatch.NEED_MORE);
+        assertThat(match(HTTP, "GET / HTTP/1.1\r\nHost: a\r\n\r")).isEqualTo(ProtocolMatch.NEED_MORE);
         assertThat(match(HTTP, "GET / HTTP/1.1\r\nHost: a\r\n\r\n")).isEqualTo(ProtocolMatch.YES);
         assertThat(match(HTTP, "GET / HTTP/1.1\n\nbody")).isEqualTo(ProtocolMatch.YES);
     }

@@ -21,7 +21,9 @@ class AutoCompactorTest {
     void aShortPeriodIsKeptAndCompactedOncePerPeriod() {
         var compactor = new PeriodicCompactor(Duration.ofMinutes(10), time.nanos(), 1);
         assertThat(compactor.pollInterval()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(minutes(compactor, 9, true)).as("not within the first period").isEmpty();
+        assertThat(minutes(compactor, 9, true))
+                .as("not within the first period")
+                .isEmpty();
         assertThat(minutes(compactor, 1, true))
                 .as("to what was newest at the start")
                 .containsExactly(1L);
@@ -77,11 +79,8 @@ class AutoCompactorTest {
     void theTaskCompactsTheStore() throws InterruptedException {
         var replica = new FakeReplica();
         for (int i = 0; i < 20; i++) {
-            var _ =
-                    replica.execute(
-                            new Command.Write(
-                                    new Operation.Put(
-                                            Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false)));
+            var _ = replica.execute(
+                    new Command.Write(new Operation.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false)));
         }
         var compactor = new RevisionCompactor(5);
         AutoCompaction.compactIfDue(replica, compactor, time);
@@ -98,13 +97,10 @@ class AutoCompactorTest {
         for (int i = 0; i < polls; i++) {
             time.advance(compactor.pollInterval());
             var revision = 1 + time.nanos() / compactor.pollInterval().toNanos();
-            compactor
-                    .poll(time.nanos(), revision, isLeader)
-                    .ifPresent(
-                            to -> {
-                                compacted.add(to);
-                                compactor.compacted(time.nanos(), to);
-                            });
+            compactor.poll(time.nanos(), revision, isLeader).ifPresent(to -> {
+                compacted.add(to);
+                compactor.compacted(time.nanos(), to);
+            });
         }
         return compacted;
     }

@@ -25,8 +25,7 @@ class InitialCorruptionCheckTest {
     private final FakeReplica replica = new FakeReplica();
     private final Map<MemberId, Hashed> told = new HashMap<>();
     private final PeerHashClient peers =
-            (member, revision) ->
-                    CompletableFuture.completedFuture(Optional.ofNullable(told.get(member.id())));
+            (member, revision) -> CompletableFuture.completedFuture(Optional.ofNullable(told.get(member.id())));
     private Hashed own;
 
     @BeforeEach
@@ -34,9 +33,7 @@ class InitialCorruptionCheckTest {
         var _ = replica.change(new MembershipChange.AddVoter(ONE, List.of("http://h:1")));
         var _ = replica.change(new MembershipChange.AddVoter(TWO, List.of("http://h:2")));
         var key = Bytes.utf8("k");
-        var _ =
-                replica.execute(
-                        new Command.Write(new Operation.Put(key, key, 0, false, false, false)));
+        var _ = replica.execute(new Command.Write(new Operation.Put(key, key, 0, false, false, false)));
         own = (KvHash.Hashed) replica.state().kv().hash(0);
     }
 

@@ -41,8 +41,7 @@ final class ClusterVersionMonitorTest {
 
     @Test
     void theFirstDecisionComesSoonAfterANewNodeIsPublished() {
-        assertThat(ClusterVersionMonitor.pollInterval(replica))
-                .isGreaterThan(Duration.ofMillis(100));
+        assertThat(ClusterVersionMonitor.pollInterval(replica)).isGreaterThan(Duration.ofMillis(100));
         replica.execute(new Command.SetClusterVersion("not_decided")).join();
         assertThat(ClusterVersionMonitor.pollInterval(replica)).isLessThan(Duration.ofMillis(50));
     }

@@ -35,8 +35,7 @@ final class ReconfigurationGuardTest {
         "4, 2, 4, UNHEALTHY_CLUSTER",
         "1, 1, 1, NOT_ENOUGH_STARTED_MEMBERS",
     })
-    void addingAVoterNeedsStartedAndConnectedVoters(
-            int started, int unstarted, int connected, String refusal) {
+    void addingAVoterNeedsStartedAndConnectedVoters(int started, int unstarted, int connected, String refusal) {
         var members = members(started, unstarted);
         connect(connected, Duration.ofSeconds(6));
         assertThat(guard(true).refuseAdd(members, false)).isEqualTo(reason(refusal));
@@ -46,8 +45,7 @@ final class ReconfigurationGuardTest {
     @Test
     void aConnectionMustBeSteadyForFiveSeconds() {
         connect(3, Duration.ofSeconds(4));
-        assertThat(guard(true).refuseAdd(members(3, 0), false))
-                .contains(Rejection.UNHEALTHY_CLUSTER);
+        assertThat(guard(true).refuseAdd(members(3, 0), false)).contains(Rejection.UNHEALTHY_CLUSTER);
     }
 
     @Test
@@ -55,8 +53,7 @@ final class ReconfigurationGuardTest {
         connect(2, Duration.ofSeconds(6));
         assertThat(guard(true).refuseAdd(members(2, 0), true)).isEmpty();
         connect(1, Duration.ofSeconds(6));
-        assertThat(guard(true).refuseAdd(members(2, 0), true))
-                .contains(Rejection.UNHEALTHY_CLUSTER);
+        assertThat(guard(true).refuseAdd(members(2, 0), true)).contains(Rejection.UNHEALTHY_CLUSTER);
     }
 
     @Test
@@ -64,8 +61,7 @@ final class ReconfigurationGuardTest {
         var members = new TreeMap<>(members(1, 0).members());
         var learner = new MemberId(9);
         members.put(learner, new MemberInfo(learner, "", List.of("http://l"), List.of(), true));
-        assertThat(guard(false).refuseAdd(new MemberTable(members), true))
-                .contains(Rejection.TOO_MANY_LEARNERS);
+        assertThat(guard(false).refuseAdd(new MemberTable(members), true)).contains(Rejection.TOO_MANY_LEARNERS);
         assertThat(guard(true).refuseAdd(new MemberTable(members), false)).isEmpty();
     }
 
@@ -79,8 +75,7 @@ final class ReconfigurationGuardTest {
         "1, 1, 1, 2, ''",
         "1, 1, 1, 1, NOT_ENOUGH_STARTED_MEMBERS",
     })
-    void removingAVoterMustLeaveAnActiveQuorum(
-            int started, int unstarted, int connected, int id, String refusal) {
+    void removingAVoterMustLeaveAnActiveQuorum(int started, int unstarted, int connected, int id, String refusal) {
         connect(connected, Duration.ofSeconds(6));
         var members = members(started, unstarted);
         assertThat(guard(true).refuseRemove(members, new MemberId(id))).isEqualTo(reason(refusal));
@@ -93,7 +88,8 @@ final class ReconfigurationGuardTest {
         var learner = new MemberId(9);
         assertThat(guard(true).refusePromote(members, leader(learner, 89), learner))
                 .contains(Rejection.LEARNER_NOT_READY);
-        assertThat(guard(true).refusePromote(members, leader(learner, 90), learner)).isEmpty();
+        assertThat(guard(true).refusePromote(members, leader(learner, 90), learner))
+                .isEmpty();
     }
 
     private ReconfigurationGuard guard(boolean strict) {

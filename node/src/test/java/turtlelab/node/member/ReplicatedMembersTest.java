@@ -20,17 +20,16 @@ final class ReplicatedMembersTest {
     private static final String URL = "http://10.10.10.12:2380";
 
     private final FakeReplica replica = new FakeReplica();
-    private final ReplicatedMembers members =
-            new ReplicatedMembers(
-                    replica,
-                    new ReplicatedMembers.Dependencies(
-                            _ -> Optional.of(Duration.ofMinutes(1)),
-                            (_, _) -> {
-                                throw new AssertionError("this member leads");
-                            },
-                            at(1507285073)),
-                    true,
-                    1);
+    private final ReplicatedMembers members = new ReplicatedMembers(
+            replica,
+            new ReplicatedMembers.Dependencies(
+                    _ -> Optional.of(Duration.ofMinutes(1)),
+                    (_, _) -> {
+                        throw new AssertionError("this member leads");
+                    },
+                    at(1507285073)),
+            true,
+            1);
 
     @Test
     void anAddedMemberHasTheIdentityOfTheSecondSeed() {
@@ -44,28 +43,23 @@ final class ReplicatedMembersTest {
     @Test
     void badUrlsAreRefusedWithTheReason() {
         assertThat(add("http://10.10.10.12"))
-                .isEqualTo(
-                        new Response.Refused(
-                                Rejection.BAD_MEMBER_URLS,
-                                "URL address does not have the form \"host:port\":"
-                                        + " http://10.10.10.12"));
+                .isEqualTo(new Response.Refused(
+                        Rejection.BAD_MEMBER_URLS,
+                        "URL address does not have the form \"host:port\":" + " http://10.10.10.12"));
         assertThat(members.add(List.of(), false).join())
                 .isEqualTo(new Response.Refused(Rejection.BAD_MEMBER_URLS, "no valid URLs given"));
     }
 
     @Test
     void aUrlThatIsTakenIsRefused() {
-        assertThat(add("http://localhost:2380"))
-                .isEqualTo(new Response.Refused(Rejection.PEER_URL_EXISTS, ""));
+        assertThat(add("http://localhost:2380")).isEqualTo(new Response.Refused(Rejection.PEER_URL_EXISTS, ""));
     }
 
     @Test
     void aRemovedMemberNeverComesBack() {
         var added = ((Response.Changed) add(URL)).member();
-        assertThat(members.remove(added.id()).join())
-                .isEqualTo(new Response.Changed(added, members.list()));
-        assertThat(members.remove(added.id()).join())
-                .isEqualTo(new Response.AlreadyRemoved(added.id()));
+        assertThat(members.remove(added.id()).join()).isEqualTo(new Response.Changed(added, members.list()));
+        assertThat(members.remove(added.id()).join()).isEqualTo(new Response.AlreadyRemoved(added.id()));
         assertThat(add(URL)).isEqualTo(new Response.AlreadyRemoved(added.id()));
     }
 
@@ -85,9 +79,7 @@ final class ReplicatedMembersTest {
 
         replica.refuseChanges(Integer.MAX_VALUE);
         assertThat(add("http://10.10.10.13:2380"))
-                .isEqualTo(
-                        new Response.Failed(
-                                new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
+                .isEqualTo(new Response.Failed(new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
     }
 
     @Test
@@ -108,9 +100,7 @@ final class ReplicatedMembersTest {
     @Test
     void withoutALeaderNothingChanges() {
         replica.loseLeader();
-        assertThat(add(URL))
-                .isEqualTo(
-                        new Response.Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)));
+        assertThat(add(URL)).isEqualTo(new Response.Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)));
         assertThat(members.leader()).isEmpty();
     }
 

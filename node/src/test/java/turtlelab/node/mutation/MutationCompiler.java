@@ -12,14 +12,12 @@ import javax.tools.ToolProvider;
 
 /** A compiler for single mutated source files of the node. */
 final class MutationCompiler implements AutoCloseable {
-    private static final List<String> OPTIONS =
-            List.of(
-                    "-proc:none",
-                    "-nowarn",
-                    "-implicit:none",
-                    "-cp",
-                    System.getProperty(
-                            "surefire.test.class.path", System.getProperty("java.class.path")));
+    private static final List<String> OPTIONS = List.of(
+            "-proc:none",
+            "-nowarn",
+            "-implicit:none",
+            "-cp",
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);

@@ -19,8 +19,7 @@ record MutationDetector(String method, List<String> expectedTexts) {
 
     /** A scripted Raft test, identified by its first words. */
     static MutationDetector script(String firstWords) {
-        return new MutationDetector(
-                "consensus.raft.RaftInteractionTest#interactions", List.of(firstWords));
+        return new MutationDetector("consensus.raft.RaftInteractionTest#interactions", List.of(firstWords));
     }
 
     /** The simulator, which must report one of these violations. */
@@ -46,8 +45,7 @@ record MutationDetector(String method, List<String> expectedTexts) {
     boolean detects(Throwable failure) {
         return failure instanceof AssertionError
                 && (expectedTexts.isEmpty()
-                        || expectedTexts.stream()
-                                .anyMatch(String.valueOf(failure.getMessage())::contains));
+                        || expectedTexts.stream().anyMatch(String.valueOf(failure.getMessage())::contains));
     }
 
     private static List<String> names(Invariant... violated) {

@@ -19,13 +19,11 @@ final class MutationRunner {
      *
      * @param folder the mutated classes
      */
-    static List<Throwable> run(MutationDetector detector, Path folder)
-            throws ClassNotFoundException {
-        var request =
-                LauncherDiscoveryRequestBuilder.request()
-                        .selectors(select(detector, folder))
-                        .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
-                        .build();
+    static List<Throwable> run(MutationDetector detector, Path folder) throws ClassNotFoundException {
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(select(detector, folder))
+                .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+                .build();
         var heard = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request, heard);
         var summary = heard.getSummary();
@@ -35,8 +33,7 @@ final class MutationRunner {
         return summary.getFailures().stream().map(Failure::getException).toList();
     }
 
-    private static DiscoverySelector select(MutationDetector detector, Path folder)
-            throws ClassNotFoundException {
+    private static DiscoverySelector select(MutationDetector detector, Path folder) throws ClassNotFoundException {
         var node = new MutantClassLoader(folder, Thread.currentThread().getContextClassLoader());
         var names = detector.method().split("#", 2);
         var test = node.loadClass(MutantClassLoader.PACKAGE + names[0]);

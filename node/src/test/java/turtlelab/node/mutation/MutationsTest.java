@@ -21,7 +21,8 @@ class MutationsTest {
     private static final MutationCompiler COMPILER = new MutationCompiler();
     private static final Set<String> BASELINE_CHECKED = new HashSet<>();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @AfterAll
     static void close() throws IOException {
@@ -34,10 +35,7 @@ class MutationsTest {
 
     @Test
     void theDocumentationListsAllMutations() throws IOException {
-        var page =
-                Files.readString(
-                        MutationCompiler.module()
-                                .resolveSibling("docs/internals/mutation-testing.md"));
+        var page = Files.readString(MutationCompiler.module().resolveSibling("docs/internals/mutation-testing.md"));
         assertThat(bugs()).allSatisfy(bug -> assertThat(page).contains("| " + bug + " |"));
     }
 
@@ -55,7 +53,9 @@ class MutationsTest {
         var detector = bug.detector();
         if (!detector.isLongRunning() && BASELINE_CHECKED.add(detector.method())) {
             var nothing = Files.createDirectory(folder.resolve("nothing"));
-            assertThat(MutationRunner.run(detector, nothing)).as("without a bug").isEmpty();
+            assertThat(MutationRunner.run(detector, nothing))
+                    .as("without a bug")
+                    .isEmpty();
         }
         var mutated = Files.createDirectory(folder.resolve("mutated"));
         COMPILER.compile(bug, mutated);

@@ -13,26 +13,22 @@ import java.util.stream.Collectors;
  * @param original source text that occurs exactly once, ignoring line breaks
  * @param replacement the text that replaces it
  */
-record SourceMutation(
-        String name, String file, String original, String replacement, MutationDetector detector) {
+record SourceMutation(String name, String file, String original, String replacement, MutationDetector detector) {
 
     /** Returns the mutated source. */
     String applyTo(String source) {
         var place = pattern().matcher(source);
         var found = place.results().count();
         if (found != 1) {
-            throw new AssertionError(
-                    "\"%s\" cannot be planted: %s has these words %d times, not once: %s"
-                            .formatted(name, file, found, original));
+            throw new AssertionError("\"%s\" cannot be planted: %s has these words %d times, not once: %s"
+                    .formatted(name, file, found, original));
         }
         return place.reset().replaceFirst(Matcher.quoteReplacement(replacement));
     }
 
     private Pattern pattern() {
         return Pattern.compile(
-                Arrays.stream(original.split("\\s+"))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining("\\s+")));
+                Arrays.stream(original.split("\\s+")).map(Pattern::quote).collect(Collectors.joining("\\s+")));
     }
 
     @Override

@@ -24,12 +24,8 @@ class CommitSchedulerTest {
     @Test
     void aFailedSyncIsFatalForAnyCaller() throws IOException {
         var storage = Storage.open(disk.open(), "state.mv");
-        var keeper =
-                new CommitScheduler(
-                        storage,
-                        ThreadWorkerFactory.INSTANCE,
-                        new ManualNodeTime(),
-                        new RecordingHandler());
+        var keeper = new CommitScheduler(
+                storage, ThreadWorkerFactory.INSTANCE, new ManualNodeTime(), new RecordingHandler());
         keeper.commit(new SnapshotMetadata(7, 1, Bytes.EMPTY));
         disk.setFaults(this::failOnce);
         assertThat(catchThrowable(keeper::syncNow)).as("who asked is told").isNotNull();

@@ -68,7 +68,8 @@ public final class FakeReplica implements Replica {
      * One started member named "default", cluster version decided: v2 index 3, as on a fresh etcd.
      */
     public FakeReplica() {
-        change(new MembershipChange.AddVoter(SELF, List.of("http://localhost:2380"))).join();
+        change(new MembershipChange.AddVoter(SELF, List.of("http://localhost:2380")))
+                .join();
         execute(new Command.PublishMember(SELF, "default", List.of("http://localhost:2379")))
                 .join();
         execute(new Command.SetClusterVersion("3.4.0")).join();
@@ -163,29 +164,22 @@ public final class FakeReplica implements Replica {
     }
 
     @Override
-    public synchronized CompletableFuture<Outcome.Change> changeInTerm(
-            MembershipChange change, long term) {
+    public synchronized CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term) {
         if (!led) {
-            return CompletableFuture.completedFuture(
-                    new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
+            return CompletableFuture.completedFuture(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
         }
         if (changesUnderWay > 0) {
             changesUnderWay--;
-            return CompletableFuture.completedFuture(
-                    new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS));
+            return CompletableFuture.completedFuture(new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS));
         }
         var refusal = membership.refusal(change);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(new Outcome.Change.Rejected(refusal.get()));
         }
         membership = membership.after(change);
-        state.setMembers(
-                membership.peers().stream()
-                        .map(
-                                peer ->
-                                        new MemberRecords.RaftMember(
-                                                peer.id(), peer.peerUrls(), peer.learner()))
-                        .toList());
+        state.setMembers(membership.peers().stream()
+                .map(peer -> new MemberRecords.RaftMember(peer.id(), peer.peerUrls(), peer.learner()))
+                .toList());
         state.countMembershipChange(change instanceof MembershipChange.Remove ? 2 : 1);
         state.publish(++index);
         published.signal();
@@ -210,9 +204,7 @@ public final class FakeReplica implements Replica {
             return CompletableFuture.completedFuture(transferRefusal);
         }
         return CompletableFuture.completedFuture(
-                membership.isVoter(to)
-                        ? Optional.empty()
-                        : Optional.of(RaftRefusal.BAD_TRANSFEREE));
+                membership.isVoter(to) ? Optional.empty() : Optional.of(RaftRefusal.BAD_TRANSFEREE));
     }
 
     /** Supports hashes; the state is in memory, so there is no file to maintain. */
@@ -228,8 +220,7 @@ public final class FakeReplica implements Replica {
         }
 
         @Override
-        public CompletableFuture<KvHash> etcdHash(
-                long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
+        public CompletableFuture<KvHash> etcdHash(long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
             return CompletableFuture.completedFuture(state.kv().etcdHash(revision, encoder));
         }
 
@@ -294,9 +285,7 @@ public final class FakeReplica implements Replica {
     public synchronized RaftStatus status() {
         return new RaftStatus(
                 SELF,
-                learner
-                        ? RaftRole.LEARNER
-                        : led && leader.equals(SELF) ? RaftRole.LEADER : RaftRole.FOLLOWER,
+                learner ? RaftRole.LEARNER : led && leader.equals(SELF) ? RaftRole.LEADER : RaftRole.FOLLOWER,
                 led ? leader : MemberId.NONE,
                 term,
                 index,

@@ -32,20 +32,18 @@ class LeaderTrackerTest {
     void aChangeDuringRegistrationIsDeliveredLast() throws Exception {
         leaderTracker.changed(FOLLOWS);
         var engine = Thread.ofPlatform().daemon().unstarted(() -> leaderTracker.changed(LEADS));
-        leaderTracker.listen(
-                change -> {
-                    if (change.equals(FOLLOWS)) {
-                        engine.start();
-                        eventually("the change is told or waits", () -> isDoneOrWaits(engine));
-                    }
-                    heard.add(change);
-                });
+        leaderTracker.listen(change -> {
+            if (change.equals(FOLLOWS)) {
+                engine.start();
+                eventually("the change is told or waits", () -> isDoneOrWaits(engine));
+            }
+            heard.add(change);
+        });
         assertThat(engine.join(TestTimeouts.ofSeconds(10))).isTrue();
         assertThat(heard).containsExactly(FOLLOWS, LEADS);
     }
 
     private static boolean isDoneOrWaits(Thread thread) {
-        return thread.getState() == Thread.State.TERMINATED
-                || thread.getState() == Thread.State.BLOCKED;
+        return thread.getState() == Thread.State.TERMINATED || thread.getState() == Thread.State.BLOCKED;
     }
 }

@@ -41,7 +41,9 @@ class LocalReplicaTest {
     private static final MemberId SELF = new MemberId(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final ManualNodeTime time = new ManualNodeTime();
     private final ManualConsensus consensus = new ManualConsensus();
     private LocalReplica replica;
@@ -66,13 +68,10 @@ class LocalReplicaTest {
         apply(consensus.proposal(0).data());
         assertThat(future).isNotDone();
         replica.endOfBatch();
-        assertThat(await(future))
-                .isInstanceOfSatisfying(
-                        Outcome.Applied.class,
-                        applied -> {
-                            assertThat(applied.index()).isEqualTo(1);
-                            assertThat(applied.result()).isInstanceOf(ApplyResult.Kv.class);
-                        });
+        assertThat(await(future)).isInstanceOfSatisfying(Outcome.Applied.class, applied -> {
+            assertThat(applied.index()).isEqualTo(1);
+            assertThat(applied.result()).isInstanceOf(ApplyResult.Kv.class);
+        });
         assertThat(replica.state().kv().revision()).isEqualTo(2);
         assertThat(replica.metrics().pending()).isZero();
     }
@@ -129,11 +128,10 @@ class LocalReplicaTest {
         var future = answered();
         var refused = consensus.proposal(0).refused();
         consensus.proposals.clear();
-        eventually(
-                () -> {
-                    System.gc();
-                    return future.get() == null;
-                });
+        eventually(() -> {
+            System.gc();
+            return future.get() == null;
+        });
         refused.accept(RaftRefusal.NO_LEADER);
         assertThat(consensus.proposed()).isZero();
     }
@@ -163,16 +161,14 @@ class LocalReplicaTest {
         for (int i = 0; i < ReplicaSettings.MAX_PENDING; i++) {
             assertThat(replica.execute(put("k" + i))).isNotDone();
         }
-        assertThat(replica.execute(put("one more")).join())
-                .isEqualTo(new Outcome.NotApplied(RaftRefusal.OVERLOADED));
+        assertThat(replica.execute(put("one more")).join()).isEqualTo(new Outcome.NotApplied(RaftRefusal.OVERLOADED));
     }
 
     @Test
     void anOversizedOrInvalidCommandIsNotProposed() {
         var large = Bytes.wrap(new byte[ReplicaSettings.MAX_COMMAND_BYTES]);
         var put = new Operation.Put(Bytes.utf8("a"), large, 0, false, false, false);
-        assertThat(rejection(replica.execute(new Command.Write(put))))
-                .isEqualTo(Rejection.REQUEST_TOO_LARGE);
+        assertThat(rejection(replica.execute(new Command.Write(put)))).isEqualTo(Rejection.REQUEST_TOO_LARGE);
         assertThat(rejection(replica.execute(put("")))).isEqualTo(Rejection.EMPTY_KEY);
         assertThat(consensus.proposed()).isZero();
     }
@@ -211,8 +207,7 @@ class LocalReplicaTest {
         var read = replica.readIndex();
         loseLeader();
         time.advance(TIMEOUT);
-        assertThat(await(read))
-                .isEqualTo(new Outcome.ReadIndex(Optional.of(RaftRefusal.NO_LEADER), true));
+        assertThat(await(read)).isEqualTo(new Outcome.ReadIndex(Optional.of(RaftRefusal.NO_LEADER), true));
     }
 
     @Test
@@ -239,8 +234,7 @@ class LocalReplicaTest {
         var again = replica.change(change);
         var refusal = Optional.of(ChangeRefusal.MEMBER_EXISTS);
         change(change, consensus.proposal(1).data(), refusal, after);
-        assertThat(await(again))
-                .isEqualTo(new Outcome.Change.Rejected(ChangeRefusal.MEMBER_EXISTS));
+        assertThat(await(again)).isEqualTo(new Outcome.Change.Rejected(ChangeRefusal.MEMBER_EXISTS));
         assertThat(replica.state().v2().index()).isEqualTo(1);
     }
 
@@ -322,23 +316,20 @@ class LocalReplicaTest {
         assertThat(await(proposed)).isInstanceOf(Outcome.Unknown.class);
         assertThat(await(waiting)).isEqualTo(new Outcome.NotApplied(RaftRefusal.STOPPED));
         assertThat(await(read).refusal()).contains(RaftRefusal.STOPPED);
-        assertThat(await(replica.execute(put("c"))))
-                .isEqualTo(new Outcome.NotApplied(RaftRefusal.STOPPED));
+        assertThat(await(replica.execute(put("c")))).isEqualTo(new Outcome.NotApplied(RaftRefusal.STOPPED));
     }
 
     private LocalReplica replica(String name) throws IOException {
-        var fatal =
-                new FatalHandler() {
-                    @Override
-                    public void failed(String what, Throwable cause) {
-                        throw new AssertionError(what, cause);
-                    }
+        var fatal = new FatalHandler() {
+            @Override
+            public void failed(String what, Throwable cause) {
+                throw new AssertionError(what, cause);
+            }
 
-                    @Override
-                    public void removed() {}
-                };
-        var settings =
-                new ReplicaSettings(SELF, new ClusterId(7), Duration.ofSeconds(1), -1, time, fatal);
+            @Override
+            public void removed() {}
+        };
+        var settings = new ReplicaSettings(SELF, new ClusterId(7), Duration.ofSeconds(1), -1, time, fatal);
         return LocalReplica.open(settings, Storage.open(folder.resolve(name)));
     }
 
@@ -359,14 +350,9 @@ class LocalReplicaTest {
         replica.endOfBatch();
     }
 
-    private void change(
-            MembershipChange change,
-            Bytes context,
-            Optional<ChangeRefusal> refusal,
-            Membership after) {
+    private void change(MembershipChange change, Bytes context, Optional<ChangeRefusal> refusal, Membership after) {
         var entry = new RaftEntry(++index, 1, EntryKind.MEMBERSHIP, Bytes.EMPTY);
-        replica.changeMembership(
-                entry, new StateMachine.AppliedChange(change, context, refusal), after);
+        replica.changeMembership(entry, new StateMachine.AppliedChange(change, context, refusal), after);
         replica.endOfBatch();
     }
 
@@ -375,12 +361,11 @@ class LocalReplicaTest {
     }
 
     private static Command put(String key) {
-        return new Command.Write(
-                new Operation.Put(Bytes.utf8(key), Bytes.utf8("v"), 0, false, false, false));
+        return new Command.Write(new Operation.Put(Bytes.utf8(key), Bytes.utf8("v"), 0, false, false, false));
     }
 
     private static Rejection rejection(CompletableFuture<Outcome> future) {
-        return await(future) instanceof Outcome.Applied(ApplyResult.Refused(var rejection), _, _)
+        return await(future) instanceof Outcome.Applied(ApplyResult.Refused(var rejection), var _, var _)
                 ? rejection
                 : Rejection.NOT_LEADER;
     }

@@ -42,8 +42,7 @@ final class ManualConsensus implements Consensus {
     }
 
     @Override
-    public synchronized void propose(
-            MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
+    public synchronized void propose(MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
         proposals.add(new Proposed(context, refused));
     }
 
@@ -66,15 +65,7 @@ final class ManualConsensus implements Consensus {
     @Override
     public RaftStatus status() {
         return new RaftStatus(
-                new MemberId(1),
-                RaftRole.LEADER,
-                new MemberId(1),
-                1,
-                0,
-                0,
-                0,
-                Membership.EMPTY,
-                Map.of());
+                new MemberId(1), RaftRole.LEADER, new MemberId(1), 1, 0, 0, 0, Membership.EMPTY, Map.of());
     }
 
     @Override

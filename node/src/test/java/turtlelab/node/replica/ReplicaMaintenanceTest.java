@@ -36,7 +36,9 @@ class ReplicaMaintenanceTest {
     private static final MemberId SELF = new MemberId(1);
     private static final int WRITES = 20_000;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final ManualNodeTime time = new ManualNodeTime();
     private final ManualConsensus consensus = new ManualConsensus();
     private LocalReplica replica;
@@ -58,14 +60,14 @@ class ReplicaMaintenanceTest {
         assertThat(await(future))
                 .isInstanceOfSatisfying(
                         Outcome.Applied.class,
-                        applied ->
-                                assertThat(applied.result())
-                                        .isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE)));
+                        applied -> assertThat(applied.result()).isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE)));
         assertThat(replica.state().alarms()).containsExactly(new RaisedAlarm(SELF, Alarm.NOSPACE));
         await(replica.execute(put("k", 100_000)));
         assertThat(consensus.proposed()).as("once is enough").isEqualTo(1);
         var _ = replica.execute(put("k", 1));
-        assertThat(consensus.proposed()).as("what fits is for the state to decide").isEqualTo(2);
+        assertThat(consensus.proposed())
+                .as("what fits is for the state to decide")
+                .isEqualTo(2);
     }
 
     @Test
@@ -151,19 +153,16 @@ class ReplicaMaintenanceTest {
     }
 
     private void open(long quotaBytes) throws IOException {
-        var fatal =
-                new FatalHandler() {
-                    @Override
-                    public void failed(String what, Throwable cause) {
-                        throw new AssertionError(what, cause);
-                    }
+        var fatal = new FatalHandler() {
+            @Override
+            public void failed(String what, Throwable cause) {
+                throw new AssertionError(what, cause);
+            }
 
-                    @Override
-                    public void removed() {}
-                };
-        var settings =
-                new ReplicaSettings(
-                        SELF, new ClusterId(7), Duration.ofSeconds(1), quotaBytes, time, fatal);
+            @Override
+            public void removed() {}
+        };
+        var settings = new ReplicaSettings(SELF, new ClusterId(7), Duration.ofSeconds(1), quotaBytes, time, fatal);
         replica = LocalReplica.open(settings, Storage.open(folder.resolve("state")));
         replica.connect(consensus);
         replica.roleChanged(new RoleChange(RaftRole.LEADER, 1, SELF));

@@ -11,16 +11,14 @@ import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.consensus.engine.EngineEvent;
 
 /** A consensus facade that passes each call to the engine after a short delay. */
-record DeferredConsensus(Consumer<EngineEvent> inbox, Supplier<RaftStatus> look)
-        implements Consensus {
+record DeferredConsensus(Consumer<EngineEvent> inbox, Supplier<RaftStatus> look) implements Consensus {
     @Override
     public void propose(Bytes command, Consumer<RaftRefusal> refused) {
         inbox.accept(new EngineEvent.Propose(command, refused));
     }
 
     @Override
-    public void propose(
-            MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
+    public void propose(MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
         inbox.accept(new EngineEvent.ProposeChange(change, context, term, refused));
     }
 

@@ -11,18 +11,13 @@ import turtlelab.node.sim.disk.SimulatedDisk;
 final class InterruptedLogWrite {
     private InterruptedLogWrite() {}
 
-    static void run(
-            LogStore store,
-            List<LogWorker.Task> tasks,
-            SimulatedDisk disk,
-            SplittableRandom random) {
+    static void run(LogStore store, List<LogWorker.Task> tasks, SimulatedDisk disk, SplittableRandom random) {
         var steps = new int[] {random.nextInt(4)};
-        disk.setFaults(
-                _ -> {
-                    if (steps[0]-- == 0) {
-                        throw new PowerLossException();
-                    }
-                });
+        disk.setFaults(_ -> {
+            if (steps[0]-- == 0) {
+                throw new PowerLossException();
+            }
+        });
         try {
             new LogWorker(store).run(tasks, _ -> {});
         } catch (PowerLossException | IOException _) {

@@ -26,13 +26,12 @@ public record NodeBugs(
         Function<RegisterSnapshot, SimulatedState.StateDisk> stateDisk,
         ApplyStepFactory applying,
         boolean startsEmptied) {
-    public static final NodeBugs NONE =
-            new NodeBugs(
-                    _ -> RaftRules.STRICT,
-                    WalRules.STRICT,
-                    SimulatedState.StateDisk::new,
-                    (machine, start) -> new ApplyWorker(machine, start)::run,
-                    false);
+    public static final NodeBugs NONE = new NodeBugs(
+            _ -> RaftRules.STRICT,
+            WalRules.STRICT,
+            SimulatedState.StateDisk::new,
+            (machine, start) -> new ApplyWorker(machine, start)::run,
+            false);
 
     public NodeBugs raft(RaftRules rules) {
         return new NodeBugs(_ -> rules, wal, stateDisk, applying, startsEmptied);
@@ -40,12 +39,7 @@ public record NodeBugs(
 
     /** On one node only. */
     public NodeBugs raftOn(int number, RaftRules rules) {
-        return new NodeBugs(
-                node -> node == number ? rules : RaftRules.STRICT,
-                wal,
-                stateDisk,
-                applying,
-                startsEmptied);
+        return new NodeBugs(node -> node == number ? rules : RaftRules.STRICT, wal, stateDisk, applying, startsEmptied);
     }
 
     public NodeBugs wal(WalRules rules) {

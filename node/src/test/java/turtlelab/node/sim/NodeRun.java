@@ -78,11 +78,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
 
     private record Waiting(long index, LongConsumer callback) {}
 
-    NodeRun(
-            Context context,
-            SimulatedDisk disk,
-            CheckedLogStore.LogModel logModel,
-            NodeBackend nodeBackend)
+    NodeRun(Context context, SimulatedDisk disk, CheckedLogStore.LogModel logModel, NodeBackend nodeBackend)
             throws IOException {
         this.context = context;
         this.node = context.node();
@@ -98,24 +94,16 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         tick = TICK + random.nextLong(-TICK / 20, TICK / 20);
         log = new SimulatedWorker<>(this::later, this::diskTime, this::runLog);
         applyStep = context.bugs().applying().of(state, state.recovered());
-        apply =
-                new SimulatedWorker<>(
-                        this::later,
-                        this::applyTime,
-                        tasks -> unlessCrashed(() -> applyStep.run(tasks, this::handle)));
+        apply = new SimulatedWorker<>(
+                this::later, this::applyTime, tasks -> unlessCrashed(() -> applyStep.run(tasks, this::handle)));
         var config = config();
         var snapshotting = new SnapshotWorker(state, config.chunkBytes());
-        var snapshots =
-                new SimulatedWorker<SnapshotWorker.Task>(
-                        this::later,
-                        this::workTime,
-                        tasks -> unlessCrashed(() -> snapshotting.run(tasks, this::handle)));
+        var snapshots = new SimulatedWorker<SnapshotWorker.Task>(
+                this::later, this::workTime, tasks -> unlessCrashed(() -> snapshotting.run(tasks, this::handle)));
         var ports = ports(snapshots);
         var recovered = LogReplay.into(state.recovered(), store, applyStep::run);
         engine = newEngine(config, ports, random.split(), recovered);
-        instance.connect(
-                new DeferredConsensus(
-                        event -> later(workTime(), () -> handle(event)), engine::status));
+        instance.connect(new DeferredConsensus(event -> later(workTime(), () -> handle(event)), engine::status));
     }
 
     private EnginePorts ports(SimulatedWorker<SnapshotWorker.Task> snapshots) {
@@ -278,13 +266,11 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
     }
 
     private void later(long nanos, Runnable action) {
-        node.later(
-                nanos,
-                live -> {
-                    if (live == this) {
-                        action.run();
-                    }
-                });
+        node.later(nanos, live -> {
+            if (live == this) {
+                action.run();
+            }
+        });
     }
 
     private void runLog(List<LogWorker.Task> tasks) {
@@ -363,8 +349,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         if (node.crashedInState()) {
             return;
         }
-        throw new InvariantViolation(
-                Invariant.NODE_STOPPED, "n%d: %s: %s", node.number(), what, cause);
+        throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s: %s", node.number(), what, cause);
     }
 
     @Override

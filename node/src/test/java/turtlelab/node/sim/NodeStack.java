@@ -15,8 +15,7 @@ public interface NodeStack {
             }
 
             @Override
-            public SimulatedWorkload clients(
-                    SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
+            public SimulatedWorkload clients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
                 return new RegisterClients(cluster, world, random);
             }
         };
@@ -29,6 +28,5 @@ public interface NodeStack {
         return 48;
     }
 
-    SimulatedWorkload clients(
-            SimulatedCluster cluster, SimulationWorld world, SplittableRandom random);
+    SimulatedWorkload clients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random);
 }

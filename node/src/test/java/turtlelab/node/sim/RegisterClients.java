@@ -52,9 +52,7 @@ final class RegisterClients extends SimulatedWorkload {
         var value = ++values;
         writes.put(value, write);
         world.trace().event("client writes %d at n%d", value, node.number());
-        node.propose(
-                SimulatedState.command(random.nextInt(KEYS), value),
-                refusal -> rejected(value, refusal));
+        node.propose(SimulatedState.command(random.nextInt(KEYS), value), refusal -> rejected(value, refusal));
         world.scheduler().after(TIMEOUT, () -> giveUp(value));
     }
 
@@ -149,8 +147,7 @@ final class RegisterClients extends SimulatedWorkload {
 
         private void readAt(long applied) {
             if (!over) {
-                world.coverage()
-                        .count(node.isLeader() ? Fact.READS_AT_LEADER : Fact.READS_AT_FOLLOWER);
+                world.coverage().count(node.isLeader() ? Fact.READS_AT_LEADER : Fact.READS_AT_FOLLOWER);
                 checkResponse("read", this, applied);
             }
         }

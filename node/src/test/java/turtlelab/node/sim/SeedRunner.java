@@ -18,18 +18,13 @@ public final class SeedRunner {
     }
 
     /** Runs a plan, continuing with the generator that drew it. */
-    public static Result run(
-            SimulationPlan plan, SplittableRandom random, NodeBugs bugs, boolean verbose) {
+    public static Result run(SimulationPlan plan, SplittableRandom random, NodeBugs bugs, boolean verbose) {
         return run(plan, NodeStack.core(bugs), bugs, random, verbose);
     }
 
     /** The same with another node stack. */
     public static Result run(
-            SimulationPlan plan,
-            NodeStack stack,
-            NodeBugs bugs,
-            SplittableRandom random,
-            boolean verbose) {
+            SimulationPlan plan, NodeStack stack, NodeBugs bugs, SplittableRandom random, boolean verbose) {
         var simulation = new Simulation(plan, stack, bugs, random, verbose);
         InvariantViolation violation = null;
         try {
@@ -46,15 +41,15 @@ public final class SeedRunner {
         var lines = new ArrayList<>(result.world().trace().lines());
         lines.addAll(result.nodes());
         lines.add("seed " + seed + ": " + result.violation());
-        lines.add(
-                "repeat: ./mvnw -pl node test -Dtest=SimulationTest -Dsim.first=%d -Dsim.seeds=1"
-                        .formatted(seed));
+        lines.add("repeat: ./mvnw -pl node test -Dtest=SimulationTest -Dsim.first=%d -Dsim.seeds=1".formatted(seed));
         return "\n" + String.join("\n", lines) + "\n";
     }
 
     /** How a run ended. */
     public record Result(
-            SimulationWorld world, List<String> nodes, @Nullable InvariantViolation violation) {
+            SimulationWorld world,
+            List<String> nodes,
+            @Nullable InvariantViolation violation) {
         long hash() {
             return world.trace().hash();
         }

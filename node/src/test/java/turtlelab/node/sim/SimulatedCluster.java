@@ -28,8 +28,7 @@ public final class SimulatedCluster {
     private final SimulatedWorkload clients;
     private final NodeStack stack;
 
-    public SimulatedCluster(
-            SimulationWorld world, SplittableRandom random, NodeStack stack, NodeBugs bugs) {
+    public SimulatedCluster(SimulationWorld world, SplittableRandom random, NodeStack stack, NodeBugs bugs) {
         this.stack = stack;
         this.limits = limits(random);
         this.stateSlowness = random.nextInt(4) == 0 ? random.nextInt(20, 300) : 1;
@@ -56,8 +55,9 @@ public final class SimulatedCluster {
 
     /** Bootstraps the initial voters: each log begins with the same changes. */
     public void bootstrap(int initialMembers) {
-        var peers =
-                IntStream.rangeClosed(1, initialMembers).mapToObj(RegisterSnapshot::voter).toList();
+        var peers = IntStream.rangeClosed(1, initialMembers)
+                .mapToObj(RegisterSnapshot::voter)
+                .toList();
         for (int number = 1; number <= initialMembers; number++) {
             var node = newNode(number);
             node.bootstrap(peers);
@@ -168,29 +168,20 @@ public final class SimulatedCluster {
     void refused(long value) {
         refused.add(value);
         if (written.contains(value)) {
-            throw new InvariantViolation(
-                    Invariant.APPLY_IN_ORDER, "value %d is refused, but written", value);
+            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "value %d is refused, but written", value);
         }
     }
 
     void written(SimulatedNode node, long value, long index) {
         if (refused.contains(value)) {
-            throw new InvariantViolation(
-                    Invariant.APPLY_IN_ORDER, "value %d was refused and is at %d", value, index);
+            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "value %d was refused and is at %d", value, index);
         }
         written.add(value);
         clients.written(node, value, index);
     }
 
     private SimulatedNode newNode(int number) {
-        var node =
-                new SimulatedNode(
-                        number,
-                        this,
-                        world,
-                        stack.backend(world, random.split()),
-                        random.split(),
-                        bugs);
+        var node = new SimulatedNode(number, this, world, stack.backend(world, random.split()), random.split(), bugs);
         nodes.add(node);
         return node;
     }

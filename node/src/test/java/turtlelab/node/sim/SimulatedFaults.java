@@ -18,11 +18,7 @@ final class SimulatedFaults {
     private final SimulationPlan plan;
     private boolean raging = true;
 
-    SimulatedFaults(
-            SimulatedCluster cluster,
-            SimulationWorld world,
-            SplittableRandom random,
-            SimulationPlan plan) {
+    SimulatedFaults(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random, SimulationPlan plan) {
         this.cluster = cluster;
         this.world = world;
         this.random = random;
@@ -49,15 +45,12 @@ final class SimulatedFaults {
 
     private void next() {
         var pause = random.nextLong(2 * plan.faultEvery()) + 1;
-        world.scheduler()
-                .after(
-                        pause,
-                        () -> {
-                            if (raging) {
-                                inject();
-                                next();
-                            }
-                        });
+        world.scheduler().after(pause, () -> {
+            if (raging) {
+                inject();
+                next();
+            }
+        });
     }
 
     private void inject() {
@@ -127,8 +120,7 @@ final class SimulatedFaults {
         if (node.up()) {
             node.crash(random.nextBoolean(), random);
             world.coverage().count(Fact.QUICK_RESTARTS);
-            world.scheduler()
-                    .after(random.nextLong(3 * VirtualScheduler.MILLI) + 1, node::startIfDown);
+            world.scheduler().after(random.nextLong(3 * VirtualScheduler.MILLI) + 1, node::startIfDown);
         }
     }
 
@@ -216,14 +208,11 @@ final class SimulatedFaults {
     }
 
     private void healLater() {
-        world.scheduler()
-                .after(
-                        soon(plan.longestPartition()),
-                        () -> {
-                            if (raging) {
-                                cluster.network().heal();
-                            }
-                        });
+        world.scheduler().after(soon(plan.longestPartition()), () -> {
+            if (raging) {
+                cluster.network().heal();
+            }
+        });
     }
 
     private void clog() {
@@ -253,10 +242,7 @@ final class SimulatedFaults {
     private void slowState(SimulatedNode node) {
         node.setStateSlowness(random.nextInt(1, 500));
         world.coverage().count(Fact.SLOW_STATES);
-        world.scheduler()
-                .after(
-                        soon(plan.longestPause()),
-                        () -> node.setStateSlowness(cluster.stateSlowness()));
+        world.scheduler().after(soon(plan.longestPause()), () -> node.setStateSlowness(cluster.stateSlowness()));
     }
 
     private long soon(long longest) {

@@ -34,8 +34,7 @@ final class SimulatedNetwork {
     private long fixedDelay;
     private final Map<Integer, SlowLink> slowLinks = new HashMap<>();
 
-    SimulatedNetwork(
-            SimulationWorld world, SplittableRandom random, Consumer<RaftMessage> delivery) {
+    SimulatedNetwork(SimulationWorld world, SplittableRandom random, Consumer<RaftMessage> delivery) {
         this.scheduler = world.scheduler();
         this.trace = world.trace();
         this.faultCoverage = world.coverage();
@@ -106,13 +105,10 @@ final class SimulatedNetwork {
         var arrival = scheduler.nanos() + clog + delay();
         var slow = slowLinks.getOrDefault(to, slowLinks.get(from));
         if (slow != null) {
-            long sending =
-                    MessageCodec.encode(message).remaining() * 1_000_000_000L / slow.bytesPerSecond;
+            long sending = MessageCodec.encode(message).remaining() * 1_000_000_000L / slow.bytesPerSecond;
             busyUntil[from][to] = Math.max(arrival, busyUntil[from][to]) + sending;
             arrival =
-                    Math.max(
-                            newestArrival[from][to] + 1,
-                            busyUntil[from][to] + random.nextLong(slow.jitterNanos + 1));
+                    Math.max(newestArrival[from][to] + 1, busyUntil[from][to] + random.nextLong(slow.jitterNanos + 1));
         }
         if (arrival < newestArrival[from][to]) {
             faultCoverage.count(Fact.MESSAGES_OVERTAKEN);

@@ -252,8 +252,7 @@ public final class SimulatedNode {
     private void refusedToStart(WalCorruptedException refusal) {
         end();
         if (lifecycle != Lifecycle.DISK_LOST) {
-            throw new InvariantViolation(
-                    Invariant.NODE_STOPPED, "n%d: %s", number, refusal.getMessage());
+            throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", number, refusal.getMessage());
         }
         world.coverage().count(Fact.ROTTEN_LOGS_REFUSED);
     }
@@ -261,8 +260,7 @@ public final class SimulatedNode {
     /** The node learnt that it was removed. */
     void removed() {
         if (world.model().membership().contains(id())) {
-            throw new InvariantViolation(
-                    Invariant.MEMBERSHIP, "n%d stops as if it were removed", number);
+            throw new InvariantViolation(Invariant.MEMBERSHIP, "n%d stops as if it were removed", number);
         }
         world.coverage().count(Fact.NODES_REMOVED);
         world.trace().event("n%d was removed and stops", number);
@@ -374,13 +372,12 @@ public final class SimulatedNode {
     /** Schedules an action. It is dropped if this run ends first, and deferred by a pause. */
     void later(long nanos, Consumer<NodeRun> action) {
         var then = runs;
-        Runnable guarded =
-                () -> {
-                    var withBackend = run;
-                    if (withBackend != null && runs == then) {
-                        action.accept(withBackend);
-                    }
-                };
+        Runnable guarded = () -> {
+            var withBackend = run;
+            if (withBackend != null && runs == then) {
+                action.accept(withBackend);
+            }
+        };
         if (nanos == 0) {
             pause.runOrDefer(guarded);
         } else {

@@ -29,11 +29,7 @@ final class SimulatedOperator {
     private boolean resting;
     private long timeout = TIMEOUT;
 
-    SimulatedOperator(
-            SimulatedCluster cluster,
-            SimulationWorld world,
-            SplittableRandom random,
-            long leisure) {
+    SimulatedOperator(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random, long leisure) {
         this.cluster = cluster;
         this.world = world;
         this.random = random;
@@ -74,7 +70,9 @@ final class SimulatedOperator {
     private void begin() {
         timeout = random.nextInt(3) == 0 ? SHORT_TIMEOUT : TIMEOUT;
         var voters = world.model().membership().voters();
-        var victim = voters.isEmpty() ? 0 : (int) voters.get(random.nextInt(voters.size())).value();
+        var victim = voters.isEmpty()
+                ? 0
+                : (int) voters.get(random.nextInt(voters.size())).value();
         var room = cluster.size() + 1 < SimulatedNetwork.MAX_NODES;
         var learners = world.model().membership().learners();
         if (!learners.isEmpty()) {
@@ -160,12 +158,12 @@ final class SimulatedOperator {
         var id = change.id();
         return switch (change) {
             case MembershipChange.AddVoter _, MembershipChange.AddLearner _ ->
-                    membership.contains(id) || membership.removed().contains(id);
+                membership.contains(id) || membership.removed().contains(id);
             case MembershipChange.Promote _ ->
-                    membership.isVoter(id) || membership.removed().contains(id);
+                membership.isVoter(id) || membership.removed().contains(id);
             case MembershipChange.Remove _ -> !membership.contains(id);
-            case MembershipChange.Update(_, var urls) ->
-                    membership.find(id).map(peer -> peer.peerUrls().equals(urls)).orElse(true);
+            case MembershipChange.Update(var _, var urls) ->
+                membership.find(id).map(peer -> peer.peerUrls().equals(urls)).orElse(true);
         };
     }
 }

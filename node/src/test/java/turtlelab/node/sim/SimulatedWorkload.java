@@ -19,8 +19,7 @@ public abstract class SimulatedWorkload {
     private long responses;
     private boolean busy = true;
 
-    protected SimulatedWorkload(
-            SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
+    protected SimulatedWorkload(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
         this.cluster = cluster;
         this.world = world;
         this.random = random;

@@ -29,22 +29,13 @@ final class Simulation {
     private final SimulatedFaults faults;
     private final SimulatedOperator operator;
 
-    Simulation(
-            SimulationPlan plan,
-            NodeStack stack,
-            NodeBugs bugs,
-            SplittableRandom random,
-            boolean inWords) {
+    Simulation(SimulationPlan plan, NodeStack stack, NodeBugs bugs, SplittableRandom random, boolean inWords) {
         this.plan = plan;
         var scheduler = new VirtualScheduler();
         var faultCoverage = new FaultCoverage();
         var clusterModel = new ClusterModel(faultCoverage);
         this.world =
-                new SimulationWorld(
-                        scheduler,
-                        new SimulationTrace(scheduler, inWords),
-                        faultCoverage,
-                        clusterModel);
+                new SimulationWorld(scheduler, new SimulationTrace(scheduler, inWords), faultCoverage, clusterModel);
         this.cluster = new SimulatedCluster(world, random.split(), stack, bugs);
         this.faults = new SimulatedFaults(cluster, world, random.split(), plan);
         this.operator = new SimulatedOperator(cluster, world, random.split(), plan.operatorEvery());
@@ -127,9 +118,7 @@ final class Simulation {
         }
         var newest = cluster.clients().newest();
         for (var node : nodes) {
-            await(
-                    "n%d to apply %d".formatted(node.number(), newest),
-                    () -> node.applied() >= newest);
+            await("n%d to apply %d".formatted(node.number(), newest), () -> node.applied() >= newest);
         }
     }
 
@@ -138,8 +127,7 @@ final class Simulation {
         world.scheduler().runUntil(world.scheduler().nanos() + WATCHED);
         if (world.model().leadersSoFar() > before) {
             throw new InvariantViolation(
-                    Invariant.STABLE_LEADER,
-                    "another leader though the old one is heard by a quorum");
+                    Invariant.STABLE_LEADER, "another leader though the old one is heard by a quorum");
         }
     }
 

@@ -39,10 +39,10 @@ class SimulationTest {
                 threads.execute(() -> runSeeds(next));
             }
             threads.shutdown();
-            assertThat(threads.awaitTermination(TIMEOUT.toHours(), TimeUnit.HOURS)).isTrue();
+            assertThat(threads.awaitTermination(TIMEOUT.toHours(), TimeUnit.HOURS))
+                    .isTrue();
         }
-        System.out.printf(
-                "%d seeds from %d, hash %016x: %s%n", SEEDS, FIRST, hashes.get(), faultCoverage);
+        System.out.printf("%d seeds from %d, hash %016x: %s%n", SEEDS, FIRST, hashes.get(), faultCoverage);
         assertThat(failures).isEmpty();
         if (SEEDS >= MIN_SEEDS_FOR_COVERAGE) {
             for (var fact : Fact.ofCore()) {
@@ -57,7 +57,9 @@ class SimulationTest {
         for (long seed = 1; seed <= ThoroughMode.times(3, 10); seed++) {
             var once = SeedRunner.run(seed, NodeBugs.NONE, false).hash();
             assertThat(SeedRunner.run(seed, NodeBugs.NONE, true).hash()).isEqualTo(once);
-            assertThat(seen.add(once)).as("seed %d differs from the others", seed).isTrue();
+            assertThat(seen.add(once))
+                    .as("seed %d differs from the others", seed)
+                    .isTrue();
         }
     }
 

@@ -28,7 +28,9 @@ import turtlelab.node.storage.Storage;
 class SnapshotExportTest {
     private static final String HASH = "$2a$10$" + "x".repeat(53);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final Storage storage = Storage.inMemory();
     private final ReplicatedState state = ReplicatedState.open(storage);
 

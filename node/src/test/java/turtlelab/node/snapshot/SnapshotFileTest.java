@@ -28,25 +28,21 @@ import turtlelab.node.storage.StateSnapshotSink;
 class SnapshotFileTest {
     private static final int PAGE = 4096;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void itsNumbersAreThoseThatEtcdctlPrints() throws IOException {
         try (var file =
-                SnapshotFile.open(
-                        SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder),
-                        ChecksumPolicy.REQUIRED)) {
-            assertThat(file.summary())
-                    .isEqualTo(new SnapshotSummary(93080317, 67, 75, 61440, List.of()));
+                SnapshotFile.open(SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder), ChecksumPolicy.REQUIRED)) {
+            assertThat(file.summary()).isEqualTo(new SnapshotSummary(93080317, 67, 75, 61440, List.of()));
         }
     }
 
     @Test
     void keysLeasesAndPasswordsOfEtcdAreRestored() throws Exception {
         var state =
-                ReplicatedState.open(
-                        SnapshotFixtures.restored(
-                                SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder)));
+                ReplicatedState.open(SnapshotFixtures.restored(SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder)));
 
         assertThat(state.kv().keys()).as("the deleted one too").isEqualTo(64);
         assertThat(state.kv().compactedRevision()).isEqualTo(3);
@@ -54,15 +50,15 @@ class SnapshotFileTest {
         var ada = state.accounts().user("ada").orElseThrow();
         assertThat(ada.roles()).containsExactly("reader");
         assertThat(ada.since()).isEqualTo(state.accounts().revision());
-        assertThat(new PasswordHasher(new SecureRandom()).matches("secret", ada.hash())).isTrue();
+        assertThat(new PasswordHasher(new SecureRandom()).matches("secret", ada.hash()))
+                .isTrue();
     }
 
     @Test
     void aSnapshotOfEtcd35HasItsNumbersAndItsState() throws IOException {
         var path = SnapshotFixtures.unpack(SnapshotFixtures.ETCD_3_5, folder);
         try (var file = SnapshotFile.open(path, ChecksumPolicy.REQUIRED)) {
-            assertThat(file.summary())
-                    .isEqualTo(new SnapshotSummary(0xafa60069L, 6, 18, 20_480, List.of()));
+            assertThat(file.summary()).isEqualTo(new SnapshotSummary(0xafa60069L, 6, 18, 20_480, List.of()));
         }
         var state = ReplicatedState.open(SnapshotFixtures.restored(path));
 
@@ -82,14 +78,12 @@ class SnapshotFileTest {
     })
     void theTypeOfAForeignFileIsReported(String content, String message) throws IOException {
         var file = Files.writeString(folder.resolve("x"), content);
-        assertThatThrownBy(() -> SnapshotFixtures.restored(file))
-                .hasMessageContainingAll(file + ": ", message);
+        assertThatThrownBy(() -> SnapshotFixtures.restored(file)).hasMessageContainingAll(file + ": ", message);
     }
 
     @Test
     void theErrorForAFolderNamesTheDatabaseFile() {
-        assertThatThrownBy(() -> SnapshotFixtures.restored(folder))
-                .hasMessageContaining("member/snap/db");
+        assertThatThrownBy(() -> SnapshotFixtures.restored(folder)).hasMessageContaining("member/snap/db");
     }
 
     @Test
@@ -98,8 +92,7 @@ class SnapshotFileTest {
         var other = SnapshotFixtures.of(SnapshotFixtures.restored(path));
         try (var file = SnapshotFile.open(path, ChecksumPolicy.REQUIRED)) {
             Files.write(path, other);
-            assertThatThrownBy(() -> file.read(StateSnapshotSink.DISCARD))
-                    .hasMessageContaining("stop its etcd");
+            assertThatThrownBy(() -> file.read(StateSnapshotSink.DISCARD)).hasMessageContaining("stop its etcd");
         }
     }
 
@@ -111,10 +104,7 @@ class SnapshotFileTest {
     @Timeout(300)
     void whateverIsDamagedItIsRefusedOrAStateThatOpens(boolean ours) throws IOException {
         var path = SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder);
-        var intact =
-                ours
-                        ? SnapshotFixtures.of(SnapshotFixtures.restored(path))
-                        : Files.readAllBytes(path);
+        var intact = ours ? SnapshotFixtures.of(SnapshotFixtures.restored(path)) : Files.readAllBytes(path);
         var bare = Arrays.copyOf(intact, intact.length - ChecksumPolicy.BYTES);
         Files.write(path, bare);
         var seeds = ThoroughMode.times(500, 10_000);
@@ -139,12 +129,8 @@ class SnapshotFileTest {
                 case 1 -> bytes[at] = (byte) random.nextInt(bytes.length / PAGE);
                 case 2 -> Arrays.fill(bytes, at, Math.min(at + 4, bytes.length), (byte) -1);
                 default ->
-                        System.arraycopy(
-                                intact,
-                                random.nextInt(intact.length - 16),
-                                bytes,
-                                Math.min(at, bytes.length - 16),
-                                16);
+                    System.arraycopy(
+                            intact, random.nextInt(intact.length - 16), bytes, Math.min(at, bytes.length - 16), 16);
             }
         }
         return ByteBuffer.wrap(bytes);

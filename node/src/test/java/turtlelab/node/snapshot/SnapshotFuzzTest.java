@@ -17,24 +17,21 @@ import turtlelab.node.state.ReplicatedState;
 class SnapshotFuzzTest {
     private static final int CHECKSUM_BYTES = 32;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"13f3e079.zip", SnapshotFixtures.ETCD, SnapshotFixtures.ETCD_3_5})
     void aDamagedFileIsRestoredOrRefused(String archive) throws IOException {
         var file = SnapshotFixtures.unpack(archive, folder);
-        var sample =
-                Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - CHECKSUM_BYTES);
-        ByteMutator.fuzz(
-                List.of(sample),
-                150,
-                bytes -> {
-                    try (var restored = SnapshotFixtures.restored(Files.write(file, bytes))) {
-                        return ReplicatedState.open(restored).kv().revision() > 0;
-                    } catch (IOException e) {
-                        assertThat(e).message().isNotBlank();
-                        return false;
-                    }
-                });
+        var sample = Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - CHECKSUM_BYTES);
+        ByteMutator.fuzz(List.of(sample), 150, bytes -> {
+            try (var restored = SnapshotFixtures.restored(Files.write(file, bytes))) {
+                return ReplicatedState.open(restored).kv().revision() > 0;
+            } catch (IOException e) {
+                assertThat(e).message().isNotBlank();
+                return false;
+            }
+        });
     }
 }

@@ -49,8 +49,7 @@ final class BackupRestorer {
             makeCluster();
             soakCluster.startAll();
             clients.rewind(revision, index);
-            return "made a new cluster of the snapshot of %s at revision %d"
-                    .formatted(of.name(), revision);
+            return "made a new cluster of the snapshot of %s at revision %d".formatted(of.name(), revision);
         } finally {
             clients.resume();
         }
@@ -96,8 +95,7 @@ final class BackupRestorer {
         var output = new ByteArrayOutputStream();
         var stream = new PrintStream(output, true, UTF_8);
         if (new NodeSnapshotCommand(stream, stream).run(List.of(args)) != 0) {
-            throw new SoakViolationException(
-                    "turtled snapshot " + args[0] + ": " + output.toString(UTF_8));
+            throw new SoakViolationException("turtled snapshot " + args[0] + ": " + output.toString(UTF_8));
         }
         return output.toString(UTF_8);
     }

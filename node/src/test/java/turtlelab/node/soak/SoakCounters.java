@@ -38,6 +38,9 @@ final class SoakCounters {
 
     /** The actions that never took effect, and so were not tested. */
     List<String> missing() {
-        return Stream.of(Done.values()).filter(it -> of(it) == 0).map(Done::label).toList();
+        return Stream.of(Done.values())
+                .filter(it -> of(it) == 0)
+                .map(Done::label)
+                .toList();
     }
 }

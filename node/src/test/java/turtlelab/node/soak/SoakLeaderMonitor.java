@@ -41,10 +41,9 @@ final class SoakLeaderMonitor implements AutoCloseable {
             return false;
         }
         try {
-            var status =
-                    member.maintenance()
-                            .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                            .status(StatusRequest.getDefaultInstance());
+            var status = member.maintenance()
+                    .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .status(StatusRequest.getDefaultInstance());
             boolean isLeader = status.getLeader() == status.getHeader().getMemberId();
             if (isLeader && status.getRaftTerm() != term) {
                 term = status.getRaftTerm();

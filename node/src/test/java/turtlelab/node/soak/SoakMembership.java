@@ -25,15 +25,13 @@ final class SoakMembership {
         return "added " + newcomer.name() + (learner ? " as a learner, and promoted it" : "");
     }
 
-    String remove(SoakMember member)
-            throws SoakViolationException, IOException, InterruptedException {
+    String remove(SoakMember member) throws SoakViolationException, IOException, InterruptedException {
         soakCluster.startAll();
         leave(member);
         return "removed " + member.name();
     }
 
-    String replace(SoakMember member)
-            throws SoakViolationException, IOException, InterruptedException {
+    String replace(SoakMember member) throws SoakViolationException, IOException, InterruptedException {
         soakCluster.startAll();
         member.kill();
         leave(member);
@@ -44,42 +42,39 @@ final class SoakMembership {
     private SoakMember join(SoakMember newcomer, boolean learner)
             throws SoakViolationException, IOException, InterruptedException {
         var url = newcomer.node().peerUrl();
-        var add = MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(learner).build();
-        SoakRetry.run(
-                "adding " + newcomer.name(),
-                () -> {
-                    if (known(url).isEmpty()) {
-                        other(newcomer).cluster().memberAdd(add);
-                    }
-                });
+        var add = MemberAddRequest.newBuilder()
+                .addPeerURLs(url)
+                .setIsLearner(learner)
+                .build();
+        SoakRetry.run("adding " + newcomer.name(), () -> {
+            if (known(url).isEmpty()) {
+                other(newcomer).cluster().memberAdd(add);
+            }
+        });
         soakCluster.add(newcomer);
         soakCluster.start(newcomer);
         if (learner) {
             var id = known(url).getFirst().getID();
             var promote = MemberPromoteRequest.newBuilder().setID(id).build();
-            SoakRetry.run(
-                    "promoting " + newcomer.name(),
-                    () -> {
-                        if (known(url).getFirst().getIsLearner()) {
-                            other(newcomer).cluster().memberPromote(promote);
-                        }
-                    });
+            SoakRetry.run("promoting " + newcomer.name(), () -> {
+                if (known(url).getFirst().getIsLearner()) {
+                    other(newcomer).cluster().memberPromote(promote);
+                }
+            });
         }
         soakCluster.startAll();
         return newcomer;
     }
 
-    private void leave(SoakMember member)
-            throws SoakViolationException, IOException, InterruptedException {
+    private void leave(SoakMember member) throws SoakViolationException, IOException, InterruptedException {
         var url = member.node().peerUrl();
-        SoakRetry.run(
-                "removing " + member.name(),
-                () -> {
-                    for (var known : known(url)) {
-                        var remove = MemberRemoveRequest.newBuilder().setID(known.getID()).build();
-                        other(member).cluster().memberRemove(remove);
-                    }
-                });
+        SoakRetry.run("removing " + member.name(), () -> {
+            for (var known : known(url)) {
+                var remove =
+                        MemberRemoveRequest.newBuilder().setID(known.getID()).build();
+                other(member).cluster().memberRemove(remove);
+            }
+        });
         soakCluster.remove(member);
     }
 

@@ -38,11 +38,7 @@ final class SoakOperator {
     private final RandomGenerator random;
     private volatile long defragmentationNanos = 300_000_000;
 
-    SoakOperator(
-            SoakCluster soakCluster,
-            BackupRestorer backup,
-            SoakCounters soakCounters,
-            RandomGenerator random) {
+    SoakOperator(SoakCluster soakCluster, BackupRestorer backup, SoakCounters soakCounters, RandomGenerator random) {
         this.random = random;
         this.soakCluster = soakCluster;
         this.soakMembership = new SoakMembership(soakCluster);
@@ -50,24 +46,20 @@ final class SoakOperator {
         this.soakCounters = soakCounters;
     }
 
-    String perform(SoakAction action)
-            throws SoakViolationException, IOException, InterruptedException {
+    String perform(SoakAction action) throws SoakViolationException, IOException, InterruptedException {
         return switch (action) {
             case SoakAction.Kill(var index) -> kill(up(index));
             case SoakAction.KillAll() -> killAll();
             case SoakAction.Stop(var index) -> stop(up(index));
             case SoakAction.Pause(var index, var millis) -> pause(up(index), millis);
             case SoakAction.Defragment(var index) -> defragment(up(index));
-            case SoakAction.DefragmentAndKill(var index, var percent) ->
-                    defragmentAndKill(up(index), percent);
+            case SoakAction.DefragmentAndKill(var index, var percent) -> defragmentAndKill(up(index), percent);
             case SoakAction.Compact(var revisions) -> compact(revisions);
-            case SoakAction.Restore(var index) ->
-                    counted(SNAPSHOTS_RESTORED, backup.restore(soakCluster.at(index)));
+            case SoakAction.Restore(var index) -> counted(SNAPSHOTS_RESTORED, backup.restore(soakCluster.at(index)));
             case SoakAction.Add(var learner) -> counted(MEMBERS_ADDED, soakMembership.add(learner));
             case SoakAction.Replace(var index) ->
-                    counted(MEMBERS_REPLACED, soakMembership.replace(soakCluster.at(index)));
-            case SoakAction.Remove(var index) ->
-                    counted(MEMBERS_REMOVED, soakMembership.remove(soakCluster.at(index)));
+                counted(MEMBERS_REPLACED, soakMembership.replace(soakCluster.at(index)));
+            case SoakAction.Remove(var index) -> counted(MEMBERS_REMOVED, soakMembership.remove(soakCluster.at(index)));
         };
     }
 
@@ -77,8 +69,7 @@ final class SoakOperator {
     }
 
     /** Returns the member, starting it if it is down. */
-    private SoakMember up(int index)
-            throws SoakViolationException, IOException, InterruptedException {
+    private SoakMember up(int index) throws SoakViolationException, IOException, InterruptedException {
         var member = soakCluster.at(index);
         if (!member.isUp()) {
             soakCluster.startAll();
@@ -120,18 +111,14 @@ final class SoakOperator {
             throws SoakViolationException, IOException, InterruptedException {
         compact(FEW_REVISIONS);
         long nanos = percent < 100 ? defragmentationNanos / 100 * percent : MAX_NANOS;
-        var defragmentation =
-                Thread.ofVirtual()
-                        .name("defragmentation")
-                        .start(() -> defragmentUntilItIsKilled(member));
+        var defragmentation = Thread.ofVirtual().name("defragmentation").start(() -> defragmentUntilItIsKilled(member));
         boolean whole = defragmentation.join(Duration.ofNanos(nanos));
         kill(member);
         defragmentation.join();
         return whole
                 ? "compacted, defragmented %s (%d ms), and killed it right after"
                         .formatted(member.name(), defragmentationNanos / 1_000_000)
-                : "compacted, and killed %s after %d ms of defragmentation"
-                        .formatted(member.name(), nanos / 1_000_000);
+                : "compacted, and killed %s after %d ms of defragmentation".formatted(member.name(), nanos / 1_000_000);
     }
 
     private void defragmentUntilItIsKilled(SoakMember member) {
@@ -144,17 +131,14 @@ final class SoakOperator {
         }
     }
 
-    private String compact(int revisions)
-            throws SoakViolationException, IOException, InterruptedException {
+    private String compact(int revisions) throws SoakViolationException, IOException, InterruptedException {
         soakCluster.startQuorum();
-        SoakRetry.run(
-                "a compaction",
-                () -> {
-                    var member = soakCluster.any(random);
-                    long now = member.kv().range(ANY).getHeader().getRevision();
-                    long at = Math.max(1, now - revisions);
-                    member.kv().compact(CompactionRequest.newBuilder().setRevision(at).build());
-                });
+        SoakRetry.run("a compaction", () -> {
+            var member = soakCluster.any(random);
+            long now = member.kv().range(ANY).getHeader().getRevision();
+            long at = Math.max(1, now - revisions);
+            member.kv().compact(CompactionRequest.newBuilder().setRevision(at).build());
+        });
         return counted(COMPACTIONS, "compacted all but " + revisions + " revisions");
     }
 }

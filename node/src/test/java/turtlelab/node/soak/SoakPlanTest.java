@@ -18,9 +18,7 @@ class SoakPlanTest {
     void everythingHappensWithinAFewRounds() {
         for (int seed = 0; seed < SEEDS; seed++) {
             var kinds = actions(seed, 19).stream().map(Object::getClass).distinct();
-            assertThat(kinds)
-                    .as("seed %d", seed)
-                    .hasSize(SoakAction.class.getPermittedSubclasses().length);
+            assertThat(kinds).as("seed %d", seed).hasSize(SoakAction.class.getPermittedSubclasses().length);
         }
     }
 
@@ -29,13 +27,8 @@ class SoakPlanTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             int members = SoakPlan.MIN_MEMBERS;
             for (var soakAction : actions(seed, 200)) {
-                members +=
-                        soakAction instanceof SoakAction.Add
-                                ? 1
-                                : soakAction instanceof SoakAction.Remove ? -1 : 0;
-                assertThat(members)
-                        .as("seed %d", seed)
-                        .isBetween(SoakPlan.MIN_MEMBERS, SoakPlan.MAX_MEMBERS);
+                members += soakAction instanceof SoakAction.Add ? 1 : soakAction instanceof SoakAction.Remove ? -1 : 0;
+                assertThat(members).as("seed %d", seed).isBetween(SoakPlan.MIN_MEMBERS, SoakPlan.MAX_MEMBERS);
             }
         }
     }

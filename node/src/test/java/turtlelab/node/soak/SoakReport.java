@@ -10,12 +10,8 @@ import turtlelab.node.soak.cluster.SoakMember;
 
 /** The statistics table of a soak run. */
 record SoakReport(
-        SoakCounters soakCounters,
-        SoakClients clients,
-        SoakLeaderMonitor leaderMonitor,
-        SoakCluster soakCluster) {
-    private static final Pattern RESIDENT =
-            Pattern.compile("(?m)^process_resident_memory_bytes (\\S+)");
+        SoakCounters soakCounters, SoakClients clients, SoakLeaderMonitor leaderMonitor, SoakCluster soakCluster) {
+    private static final Pattern RESIDENT = Pattern.compile("(?m)^process_resident_memory_bytes (\\S+)");
 
     void print() throws InterruptedException {
         lines().forEach((what, figure) -> System.out.printf("%-32s %s%n", what, figure));
@@ -29,9 +25,7 @@ record SoakReport(
         lines.put("writes acknowledged", "" + clients.acknowledged());
         lines.put("indeterminate writes", "" + clients.unknown());
         lines.put("elections", "" + leaderMonitor.elections());
-        lines.put(
-                "longest time without a leader",
-                "%.1f s".formatted(leaderMonitor.longestSeconds()));
+        lines.put("longest time without a leader", "%.1f s".formatted(leaderMonitor.longestSeconds()));
         for (var member : soakCluster.all()) {
             lines.put("memory of " + member.name(), memory(member));
         }
@@ -41,9 +35,7 @@ record SoakReport(
     private static String memory(SoakMember member) throws InterruptedException {
         try {
             var figure = RESIDENT.matcher(member.node().fetch("/metrics"));
-            return figure.find()
-                    ? ((long) Double.parseDouble(figure.group(1)) >> 20) + " MB"
-                    : "unknown";
+            return figure.find() ? ((long) Double.parseDouble(figure.group(1)) >> 20) + " MB" : "unknown";
         } catch (IOException _) {
             return "none: it is down";
         }

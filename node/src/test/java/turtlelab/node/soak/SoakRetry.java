@@ -31,8 +31,7 @@ final class SoakRetry {
             } catch (StatusRuntimeException e) {
                 if (System.nanoTime() - from > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
                     throw new SoakViolationException(
-                            "%s is refused for %d s: %s"
-                                    .formatted(what, TIMEOUT_SECONDS, e.getMessage()));
+                            "%s is refused for %d s: %s".formatted(what, TIMEOUT_SECONDS, e.getMessage()));
                 }
                 TimeUnit.MILLISECONDS.sleep(100);
             }

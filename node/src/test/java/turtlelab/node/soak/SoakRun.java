@@ -46,8 +46,7 @@ public final class SoakRun {
      * @param args a dedicated directory, a network number, minutes, and the seed
      */
     public static void main(String[] args) throws Exception {
-        var soakRun =
-                new SoakRun(Path.of(args[0]), Integer.parseInt(args[1]), Long.parseLong(args[3]));
+        var soakRun = new SoakRun(Path.of(args[0]), Integer.parseInt(args[1]), Long.parseLong(args[3]));
         System.exit(soakRun.run(Integer.parseInt(args[2])) ? 0 : 1);
     }
 
@@ -86,12 +85,10 @@ public final class SoakRun {
     }
 
     /** Continues until every fault has had an effect, which gives a slow machine more time. */
-    private void runMissingActions(long until)
-            throws SoakViolationException, IOException, InterruptedException {
+    private void runMissingActions(long until) throws SoakViolationException, IOException, InterruptedException {
         while (!soakCounters.missing().isEmpty()) {
             if (System.nanoTime() - until > 0) {
-                throw new SoakViolationException(
-                        "never happened: " + String.join(", ", soakCounters.missing()));
+                throw new SoakViolationException("never happened: " + String.join(", ", soakCounters.missing()));
             }
             round();
         }
@@ -110,8 +107,7 @@ public final class SoakRun {
         var common = MemberDiff.common(soakCluster.all());
         clients.verify(common);
         clients.resume();
-        System.out.printf(
-                "%s; all equal at revision %d%n", actionLog.rounds().getLast(), common.revision());
+        System.out.printf("%s; all equal at revision %d%n", actionLog.rounds().getLast(), common.revision());
     }
 
     private void report(String violation) {

@@ -28,11 +28,12 @@ import turtlelab.node.storage.UnfinishedChange;
 class LargeRequestTest {
     private static final int KEYS = 1_500;
     private static final long MAX_HELD = 14 << 20;
-    private static final SnapshotMetadata BEFORE =
-            new SnapshotMetadata(100, 1, Bytes.utf8("members"));
+    private static final SnapshotMetadata BEFORE = new SnapshotMetadata(100, 1, Bytes.utf8("members"));
     private static final KeyRange ALL = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final List<Path> copies = new ArrayList<>();
     private Storage storage;
     private ReplicatedState state;
@@ -40,10 +41,7 @@ class LargeRequestTest {
     @BeforeEach
     void open() throws IOException {
         storage = Storage.open(folder.resolve("state.mv"));
-        state =
-                ReplicatedState.open(
-                        storage,
-                        new KvStore.Limits(this::write, Long.MAX_VALUE, KeyAllocator.HEAP));
+        state = ReplicatedState.open(storage, new KvStore.Limits(this::write, Long.MAX_VALUE, KeyAllocator.HEAP));
     }
 
     @AfterEach

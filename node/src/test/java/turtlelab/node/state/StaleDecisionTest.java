@@ -33,8 +33,7 @@ class StaleDecisionTest {
                 .isEqualTo(new ApplyResult.Refused(Rejection.NOT_LEADER));
         state.publish(1);
         assertThat(state.kv().revision()).isEqualTo(1);
-        assertThat(state.apply(new Command.WriteInTerm(put(), TERM), TERM))
-                .isInstanceOf(ApplyResult.Kv.class);
+        assertThat(state.apply(new Command.WriteInTerm(put(), TERM), TERM)).isInstanceOf(ApplyResult.Kv.class);
     }
 
     private static Operation put() {

@@ -20,8 +20,7 @@ class StateHashTest {
         int without = after(new Command.GrantLease(1, 60));
         assertThat(after(new Command.GrantLease(7, 60))).isNotEqualTo(without);
         assertThat(after(new Command.RevokeLease(7))).isEqualTo(without);
-        assertThat(after(new Command.GrantLease(7, 61)))
-                .isNotEqualTo(afterInstead(new Command.GrantLease(7, 60)));
+        assertThat(after(new Command.GrantLease(7, 61))).isNotEqualTo(afterInstead(new Command.GrantLease(7, 60)));
     }
 
     @Test

@@ -20,7 +20,9 @@ class InterruptedReadersTest {
     private static final int ROUNDS = 60;
     private static final Bytes LARGE = Bytes.utf8("x".repeat(10_000));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicInteger reads = new AtomicInteger();
     private volatile boolean done;
@@ -85,18 +87,17 @@ class InterruptedReadersTest {
 
     private Thread reader(Storage storage, int seed, Thread.Builder builder) {
         var random = new SplittableRandom(seed);
-        return builder.start(
-                () -> {
-                    while (!done && failure.get() == null) {
-                        try (var _ = storage.pin()) {
-                            var found = storage.table("t").get(key(random.nextInt(KEYS)));
-                            assertThat(found).isEqualTo(LARGE);
-                            reads.incrementAndGet();
-                        } catch (Throwable broken) {
-                            failure.compareAndSet(null, broken);
-                        }
-                    }
-                });
+        return builder.start(() -> {
+            while (!done && failure.get() == null) {
+                try (var _ = storage.pin()) {
+                    var found = storage.table("t").get(key(random.nextInt(KEYS)));
+                    assertThat(found).isEqualTo(LARGE);
+                    reads.incrementAndGet();
+                } catch (Throwable broken) {
+                    failure.compareAndSet(null, broken);
+                }
+            }
+        });
     }
 
     private static Bytes key(int number) {

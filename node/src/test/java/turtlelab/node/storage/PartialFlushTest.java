@@ -13,13 +13,13 @@ import turtlelab.node.base.Bytes;
 
 /** Tests that a change flushed in parts takes effect only when it is complete. */
 class PartialFlushTest {
-    private static final SnapshotMetadata BEFORE =
-            new SnapshotMetadata(7, 3, Bytes.utf8("members"));
+    private static final SnapshotMetadata BEFORE = new SnapshotMetadata(7, 3, Bytes.utf8("members"));
     private static final SnapshotMetadata AFTER = new SnapshotMetadata(8, 3, Bytes.utf8("members"));
     private static final UnfinishedChange CHANGE = new UnfinishedChange("a", key(1000));
     private static final Bytes VALUE = Bytes.utf8("v".repeat(100));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aFileCopiedAtAnyMomentHoldsTheWholeChangeOrNothingOfIt() throws IOException {

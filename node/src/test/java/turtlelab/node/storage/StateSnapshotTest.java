@@ -24,13 +24,13 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.sim.disk.SimulatedFolder;
 
 class StateSnapshotTest {
-    private static final SnapshotMetadata LEADERS =
-            new SnapshotMetadata(100, 4, Bytes.utf8("three members"));
-    private static final SnapshotMetadata OWN =
-            new SnapshotMetadata(10, 2, Bytes.utf8("one member"));
+    private static final SnapshotMetadata LEADERS = new SnapshotMetadata(100, 4, Bytes.utf8("three members"));
+    private static final SnapshotMetadata OWN = new SnapshotMetadata(10, 2, Bytes.utf8("one member"));
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Storage leader;
     private Storage follower;
 
@@ -122,13 +122,11 @@ class StateSnapshotTest {
     void aSnapshotOnAFullDiskIsRefusedWithTheReasonAndLeavesNoFile(int writes) throws IOException {
         var disk = new SimulatedFolder();
         var done = new AtomicInteger();
-        disk.setFaults(
-                what -> {
-                    if (what.startsWith("write state.mv.incoming")
-                            && done.getAndIncrement() >= writes) {
-                        throw new IOException("No space left on device");
-                    }
-                });
+        disk.setFaults(what -> {
+            if (what.startsWith("write state.mv.incoming") && done.getAndIncrement() >= writes) {
+                throw new IOException("No space left on device");
+            }
+        });
         var place = disk.open();
         try (var old = Storage.open(place, "state.mv")) {
             assertThatThrownBy(() -> receive(old, ByteBuffer.wrap(snapshot(leader, 777))))
@@ -150,8 +148,7 @@ class StateSnapshotTest {
         var bytes = snapshot(leader, 4096);
         var later = new SnapshotMetadata(101, 4, LEADERS.membership());
         try (var writer = StateSnapshotWriter.replacing(follower, later)) {
-            assertThatThrownBy(() -> writer.write(ByteBuffer.wrap(bytes)))
-                    .hasMessageContaining("index 100, not 101");
+            assertThatThrownBy(() -> writer.write(ByteBuffer.wrap(bytes))).hasMessageContaining("index 100, not 101");
         }
     }
 
@@ -174,8 +171,7 @@ class StateSnapshotTest {
 
     @Test
     void leftoversOfInterruptedTransfersAreRemovedAtAStart() throws IOException {
-        StateSnapshotWriter.replacing(follower, LEADERS)
-                .write(ByteBuffer.wrap(snapshot(leader, 4096), 0, 20_000));
+        StateSnapshotWriter.replacing(follower, LEADERS).write(ByteBuffer.wrap(snapshot(leader, 4096), 0, 20_000));
         var left = folder.resolve("copy.incoming-1");
         Files.copy(folder.resolve("follower.incoming-1"), left);
         var ofOldVersions = Files.createFile(folder.resolve("copy.incoming"));
@@ -224,11 +220,10 @@ class StateSnapshotTest {
 
     private void assertRefused(byte[] bytes) throws IOException {
         try (var writer = StateSnapshotWriter.replacing(Storage.inMemory(), LEADERS)) {
-            assertThatThrownBy(
-                            () -> {
-                                writer.write(ByteBuffer.wrap(bytes));
-                                writer.install();
-                            })
+            assertThatThrownBy(() -> {
+                        writer.write(ByteBuffer.wrap(bytes));
+                        writer.install();
+                    })
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("damaged");
         }
@@ -259,6 +254,8 @@ class StateSnapshotTest {
     }
 
     private List<String> filesOf(String name) {
-        return Stream.of(folder.toFile().list()).filter(file -> file.startsWith(name)).toList();
+        return Stream.of(folder.toFile().list())
+                .filter(file -> file.startsWith(name))
+                .toList();
     }
 }

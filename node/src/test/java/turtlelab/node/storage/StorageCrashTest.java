@@ -77,13 +77,12 @@ class StorageCrashTest {
     /** The next process finds it all in the page cache, and its first sync has nothing to write. */
     @Test
     void whatAFailedSyncHasLeftInMemoryIsWrittenByTheNextStart() {
-        runSeeds(
-                script -> {
-                    for (int run = 0; run < SHORT_RUNS; run++) {
-                        runUntil(script, StorageCrashTest::refuse, StorageCrashTest::kill);
-                        script.restart(disk, losePower(disk, script));
-                    }
-                });
+        runSeeds(script -> {
+            for (int run = 0; run < SHORT_RUNS; run++) {
+                runUntil(script, StorageCrashTest::refuse, StorageCrashTest::kill);
+                script.restart(disk, losePower(disk, script));
+            }
+        });
     }
 
     /** After a start that found nothing, the first sync must not make stale content durable. */
@@ -95,13 +94,10 @@ class StorageCrashTest {
             long durable = 0;
             for (int run = 0; run < 5; run++) {
                 var storage = Storage.open(disk.open(), "state");
-                assertThat(storage.metadata().index())
-                        .as("seed %d", seed)
-                        .isGreaterThanOrEqualTo(durable);
+                assertThat(storage.metadata().index()).as("seed %d", seed).isGreaterThanOrEqualTo(durable);
                 for (int i = random.nextInt(4); i > 0; i--) {
                     storage.table("t").put(Bytes.utf8("k" + i), Bytes.utf8("v" + run));
-                    storage.commit(
-                            new SnapshotMetadata(storage.metadata().index() + 1, 1, Bytes.EMPTY));
+                    storage.commit(new SnapshotMetadata(storage.metadata().index() + 1, 1, Bytes.EMPTY));
                     durable = random.nextInt(3) == 0 ? storage.sync().index() : durable;
                 }
                 disk.losePower(random);
@@ -110,16 +106,14 @@ class StorageCrashTest {
     }
 
     @Test
-    void aLegacyFileSurvivesACrashOfTheFirstUpgradedProcess(@TempDir Path folder)
-            throws IOException {
+    void aLegacyFileSurvivesACrashOfTheFirstUpgradedProcess(@TempDir Path folder) throws IOException {
         var file = folder.resolve("old");
         try (var old = new MVStore.Builder().fileName(file.toString()).open()) {
-            var meta =
-                    old.openMap(
-                            "storage.meta",
-                            new MVMap.Builder<byte[], byte[]>()
-                                    .keyType(ByteArrayType.TYPE)
-                                    .valueType(ByteArrayType.TYPE));
+            var meta = old.openMap(
+                    "storage.meta",
+                    new MVMap.Builder<byte[], byte[]>()
+                            .keyType(ByteArrayType.TYPE)
+                            .valueType(ByteArrayType.TYPE));
             meta.put(Bytes.utf8("format").raw(), Bytes.utf8("1").raw());
             meta.put(
                     Bytes.utf8("mark").raw(),
@@ -136,12 +130,11 @@ class StorageCrashTest {
                 var struck = new SimulatedFolder();
                 struck.put("state", Files.readAllBytes(file));
                 var left = new int[] {at};
-                struck.setFaults(
-                        _ -> {
-                            if (left[0]-- == 0) {
-                                struck.kill();
-                            }
-                        });
+                struck.setFaults(_ -> {
+                    if (left[0]-- == 0) {
+                        struck.kill();
+                    }
+                });
                 try {
                     Storage.open(struck.open(), "state");
                 } catch (IOException | MVStoreException _) {
@@ -152,7 +145,9 @@ class StorageCrashTest {
                 }
                 struck.setFaults(DiskFaultHook.NONE);
                 try (var again = Storage.open(struck.open(), "state")) {
-                    assertThat(again.metadata().index()).as("after operation %d", at).isEqualTo(7);
+                    assertThat(again.metadata().index())
+                            .as("after operation %d", at)
+                            .isEqualTo(7);
                 }
             }
         }
@@ -183,12 +178,11 @@ class StorageCrashTest {
 
     /** Crashes a copy of the disk at every operation. */
     private void runToTheEnd(CrashScript script, Crash crash) throws IOException {
-        disk.setFaults(
-                _ -> {
-                    var copy = disk.copy();
-                    script.check(copy, crash.of(copy, script)).close();
-                    crashes++;
-                });
+        disk.setFaults(_ -> {
+            var copy = disk.copy();
+            script.check(copy, crash.of(copy, script)).close();
+            crashes++;
+        });
         for (int step = 0; step < STEPS; step++) {
             script.step();
         }
@@ -200,8 +194,7 @@ class StorageCrashTest {
         void happen() throws IOException;
     }
 
-    private void runWithEarlyCrashes(CrashScript script, Event event, Crash crash)
-            throws IOException {
+    private void runWithEarlyCrashes(CrashScript script, Event event, Crash crash) throws IOException {
         for (int run = 0; run < SHORT_RUNS; run++) {
             runUntil(script, event, crash);
         }
@@ -211,12 +204,11 @@ class StorageCrashTest {
     private void runUntil(CrashScript script, Event event, Crash crash) throws IOException {
         var operations = new int[] {random.nextInt(1, 2 << random.nextInt(8))};
         disk.tearWrites(random);
-        disk.setFaults(
-                _ -> {
-                    if (--operations[0] == 0) {
-                        event.happen();
-                    }
-                });
+        disk.setFaults(_ -> {
+            if (--operations[0] == 0) {
+                event.happen();
+            }
+        });
         try {
             for (int step = 0; step < 4 * STEPS && operations[0] > 0; step++) {
                 script.step();

@@ -16,7 +16,8 @@ import turtlelab.node.base.Bytes;
 class StorageTest {
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void whatIsCommittedTogetherIsFoundTogether() throws IOException {
@@ -26,8 +27,7 @@ class StorageTest {
             storage.commit(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
         }
         try (var storage = Storage.open(file())) {
-            assertThat(storage.metadata())
-                    .isEqualTo(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
+            assertThat(storage.metadata()).isEqualTo(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
             assertThat(storage.durable()).isEqualTo(storage.metadata());
             assertThat(storage.table("a").get(KEY)).isEqualTo(Bytes.utf8("1"));
             assertThat(storage.table("b").get(KEY)).isEqualTo(Bytes.utf8("2"));
@@ -139,8 +139,7 @@ class StorageTest {
             try (var survivor = Storage.open(copy)) {
                 assertThat(survivor.metadata().index()).isEqualTo(1);
                 for (int i = 0; i < 2000; i++) {
-                    assertThat(survivor.table("a").get(Bytes.utf8("k" + i)))
-                            .isEqualTo(Bytes.utf8("synced".repeat(20)));
+                    assertThat(survivor.table("a").get(Bytes.utf8("k" + i))).isEqualTo(Bytes.utf8("synced".repeat(20)));
                 }
             }
         }
@@ -189,8 +188,7 @@ class StorageTest {
     void aFileOfAnotherFormatIsRefused() throws IOException {
         try (var storage = Storage.open(file())) {
             storage.commit(SnapshotMetadata.ORIGIN);
-            storage.table(Storage.INTERNAL_PREFIX + "meta")
-                    .put(Bytes.utf8("format"), Bytes.utf8("9"));
+            storage.table(Storage.INTERNAL_PREFIX + "meta").put(Bytes.utf8("format"), Bytes.utf8("9"));
             storage.table("x").put(KEY, KEY);
             storage.commitAsIs();
         }

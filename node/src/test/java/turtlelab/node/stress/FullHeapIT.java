@@ -41,10 +41,11 @@ final class FullHeapIT {
     private static final int NETWORK = 216;
     private static final int MAX_STEPS = 20_000;
     private static final int KEPT_ENTRIES = 10;
-    private static final Map<String, String> SMALL_HEAP =
-            Map.of("TURTLED_HEAP", "64m", "TURTLED_JIT", "c1");
+    private static final Map<String, String> SMALL_HEAP = Map.of("TURTLED_HEAP", "64m", "TURTLED_JIT", "c1");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Closer running = new Closer();
 
     @AfterEach
@@ -68,19 +69,14 @@ final class FullHeapIT {
         awaitIndex(node, start(node, node.entry()), index);
 
         var learner = new TestNode(directory, NETWORK, 2);
-        node.v3(
-                "/cluster/member/add",
-                "{\"peerURLs\":[\"%s\"],\"isLearner\":true}".formatted(learner.peerUrl()));
+        node.v3("/cluster/member/add", "{\"peerURLs\":[\"%s\"],\"isLearner\":true}".formatted(learner.peerUrl()));
         // The second time, a snapshot replaces a state that is full itself.
         for (int snapshot = 0; snapshot < 2; snapshot++) {
             for (int i = 0; i < 3 * KEPT_ENTRIES; i++) {
                 node.v3("/kv/deleterange", "{\"key\":\"eA==\"}");
             }
             try (var process =
-                    start(
-                            learner,
-                            node.entry() + "," + learner.entry(),
-                            "--initial-cluster-state=existing")) {
+                    start(learner, node.entry() + "," + learner.entry(), "--initial-cluster-state=existing")) {
                 awaitIndex(learner, process, appliedIndex(node));
                 // Two if its start took ten election timeouts: the leader then drops the entries.
                 assertThat(learner.fetch("/metrics"))
@@ -102,11 +98,9 @@ final class FullHeapIT {
         var client = connect(node);
         assertThat(client.v2("PUT", "/auth/roles/r", json)).contains("Invalid JSON");
         assertThat(client.v2("POST", "/members", json)).contains("too many JSON elements");
-        var txn =
-                TxnRequest.newBuilder()
-                        .addAllSuccess(
-                                Collections.nCopies(1_000_000, RequestOp.getDefaultInstance()))
-                        .build();
+        var txn = TxnRequest.newBuilder()
+                .addAllSuccess(Collections.nCopies(1_000_000, RequestOp.getDefaultInstance()))
+                .build();
         assertThatThrownBy(() -> KVGrpc.newBlockingStub(client.channel()).txn(txn))
                 .hasMessageContaining("too many elements");
         assertThat(node.put("still", "serving")).as(process::output).isTrue();
@@ -119,7 +113,8 @@ final class FullHeapIT {
         var client = connect(node);
         var listing = "{\"ID\":%d,\"keys\":true}".formatted(HeapResource.LEASE);
         HeapResource.KEYS_ON_A_LEASE.grow(client, 0);
-        assertThat(Json.read(node.v3("/lease/timetolive", listing)).path("keys")).hasSize(100);
+        assertThat(Json.read(node.v3("/lease/timetolive", listing)).path("keys"))
+                .hasSize(100);
         for (int step = 1; step < 120; step++) {
             HeapResource.KEYS_ON_A_LEASE.grow(client, step);
         }
@@ -160,7 +155,11 @@ final class FullHeapIT {
         String heap;
         try (var small = startWithHeap("64m", node)) {
             eventually(() -> advice.matcher(small.output()).find());
-            heap = advice.matcher(small.output()).results().findFirst().orElseThrow().group(1);
+            heap = advice.matcher(small.output())
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1);
         }
         awaitIndex(node, startWithHeap(heap, node), index);
         assertThat(node.put("still", "serving")).isTrue();
@@ -169,8 +168,7 @@ final class FullHeapIT {
     private ServerProcess startWithHeap(String heap, TestNode node) {
         var environment = Map.of("TURTLED_HEAP", heap, "TURTLED_JIT", "c1");
         return running.add(
-                ServerProcess.startTurtled(
-                        directory.resolve(heap + ".log"), environment, node.flags(node.entry())));
+                ServerProcess.startTurtled(directory.resolve(heap + ".log"), environment, node.flags(node.entry())));
     }
 
     @Test
@@ -187,8 +185,7 @@ final class FullHeapIT {
         }
         assertThat(watches).isBetween(1_500, 2_500);
         var client = connect(node);
-        assertThat(client.v2("GET", "/keys/k?wait=true", ""))
-                .contains("no memory for more v2 watches");
+        assertThat(client.v2("GET", "/keys/k?wait=true", "")).contains("no memory for more v2 watches");
         assertThat(client.v2("PUT", "/keys/k", "value=v")).isEmpty();
         eventually(() -> client.v2("GET", "/keys/k?wait=true&waitIndex=1", "").isEmpty());
     }
@@ -210,13 +207,12 @@ final class FullHeapIT {
         var flags = new ArrayList<>(node.flags(cluster));
         flags.add("--snapshot-count=" + KEPT_ENTRIES);
         flags.addAll(List.of(more));
-        return running.add(
-                ServerProcess.startTurtled(
-                        directory.resolve(node.name() + ".log"), SMALL_HEAP, flags));
+        return running.add(ServerProcess.startTurtled(directory.resolve(node.name() + ".log"), SMALL_HEAP, flags));
     }
 
     private HeapResource.Client connect(TestNode node) {
-        var channel = NettyChannelBuilder.forAddress(node.host(), 2379).usePlaintext().build();
+        var channel =
+                NettyChannelBuilder.forAddress(node.host(), 2379).usePlaintext().build();
         running.add(channel::shutdownNow);
         return new HeapResource.Client(channel, node.clientUrl());
     }
@@ -227,6 +223,8 @@ final class FullHeapIT {
     }
 
     private static long appliedIndex(TestNode node) throws Exception {
-        return Json.read(node.v3("/maintenance/status", "{}")).path("raftAppliedIndex").asLong();
+        return Json.read(node.v3("/maintenance/status", "{}"))
+                .path("raftAppliedIndex")
+                .asLong();
     }
 }

@@ -45,10 +45,7 @@ enum HeapResource {
     V2_VALUES("no memory for more v2 keys") {
         @Override
         String grow(Client client, int step) throws Exception {
-            return client.v2(
-                    "PUT",
-                    "/keys/d/k" + step,
-                    "value=" + "v".repeat(step % 10 == 0 ? 1_000_000 : 100_000));
+            return client.v2("PUT", "/keys/d/k" + step, "value=" + "v".repeat(step % 10 == 0 ? 1_000_000 : 100_000));
         }
 
         @Override
@@ -75,14 +72,12 @@ enum HeapResource {
 
         @Override
         void shrink(Client client) {
-            var all =
-                    DeleteRangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("0"))
-                            .setRangeEnd(ByteString.copyFromUtf8(":"));
-            assertThat(
-                            KVGrpc.newBlockingStub(client.channel())
-                                    .deleteRange(all.build())
-                                    .getDeleted())
+            var all = DeleteRangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("0"))
+                    .setRangeEnd(ByteString.copyFromUtf8(":"));
+            assertThat(KVGrpc.newBlockingStub(client.channel())
+                            .deleteRange(all.build())
+                            .getDeleted())
                     .isPositive();
         }
     },
@@ -90,10 +85,9 @@ enum HeapResource {
         @Override
         String grow(Client client, int step) throws Exception {
             var stub = LeaseGrpc.newFutureStub(client.channel());
-            for (var granted :
-                    LongStream.rangeClosed(1, BATCH)
-                            .mapToObj(i -> stub.leaseGrant(grant((long) step * BATCH + i)))
-                            .toList()) {
+            for (var granted : LongStream.rangeClosed(1, BATCH)
+                    .mapToObj(i -> stub.leaseGrant(grant((long) step * BATCH + i)))
+                    .toList()) {
                 granted.get();
             }
             return "";
@@ -114,20 +108,16 @@ enum HeapResource {
 
         @Override
         void shrink(Client client) {
-            var _ =
-                    AuthGrpc.newBlockingStub(client.channel())
-                            .roleDelete(
-                                    AuthRoleDeleteRequest.newBuilder()
-                                            .setRole(0 + "r".repeat(5_000))
-                                            .build());
+            var _ = AuthGrpc.newBlockingStub(client.channel())
+                    .roleDelete(AuthRoleDeleteRequest.newBuilder()
+                            .setRole(0 + "r".repeat(5_000))
+                            .build());
         }
     },
     V2_ROLES("no memory for more users, roles or permissions") {
         @Override
         String grow(Client client, int step) throws Exception {
-            var role =
-                    "{'role':'r%d','permissions':{'kv':{'read':[%s'/']}}}"
-                            .formatted(step, "'/a',".repeat(1_000));
+            var role = "{'role':'r%d','permissions':{'kv':{'read':[%s'/']}}}".formatted(step, "'/a',".repeat(1_000));
             return client.v2("PUT", "/auth/roles/r" + step, role.replace('\'', '"'));
         }
 
@@ -163,12 +153,9 @@ enum HeapResource {
     record Client(Channel channel, String url) {
         /** Returns the error, or nothing on success. */
         String v2(String method, String path, String body) throws IOException {
-            var type =
-                    body.startsWith("{") ? "application/json" : "application/x-www-form-urlencoded";
-            var reply =
-                    SimpleHttp.send(
-                            new SimpleHttp.Request(method, url + "/v2" + path, type, body),
-                            TestTimeouts.ofSeconds(60));
+            var type = body.startsWith("{") ? "application/json" : "application/x-www-form-urlencoded";
+            var reply = SimpleHttp.send(
+                    new SimpleHttp.Request(method, url + "/v2" + path, type, body), TestTimeouts.ofSeconds(60));
             return reply.status() < 300 ? "" : reply.body();
         }
     }
@@ -182,9 +169,8 @@ enum HeapResource {
         var txn = TxnRequest.newBuilder();
         for (int i = 0; i < BATCH; i++) {
             var key = ByteString.copyFromUtf8(("%0" + nameBytes + "d").formatted(step * BATCH + i));
-            txn.addSuccess(
-                    RequestOp.newBuilder()
-                            .setRequestPut(PutRequest.newBuilder().setKey(key).setLease(lease)));
+            txn.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(PutRequest.newBuilder().setKey(key).setLease(lease)));
         }
         var _ = KVGrpc.newBlockingStub(client.channel()).txn(txn.build());
         return "";
@@ -195,18 +181,16 @@ enum HeapResource {
     }
 
     private static void revoke(Client client, long id) {
-        var _ =
-                LeaseGrpc.newBlockingStub(client.channel())
-                        .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build());
+        var _ = LeaseGrpc.newBlockingStub(client.channel())
+                .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build());
     }
 
     private static void deleteV2(Client client) throws IOException {
         try (var listing =
                 URI.create(client.url() + "/v2/keys/d?recursive=true").toURL().openStream()) {
-            assertThat(
-                            Json.read(new String(listing.readAllBytes(), UTF_8))
-                                    .at("/node/nodes")
-                                    .size())
+            assertThat(Json.read(new String(listing.readAllBytes(), UTF_8))
+                            .at("/node/nodes")
+                            .size())
                     .isGreaterThan(50);
         }
         assertThat(client.v2("DELETE", "/keys/d?recursive=true", "")).isEmpty();
@@ -214,13 +198,11 @@ enum HeapResource {
     }
 
     private static void alarm(Client client, AlarmRequest.AlarmAction action, long member) {
-        var _ =
-                MaintenanceGrpc.newBlockingStub(client.channel())
-                        .alarm(
-                                AlarmRequest.newBuilder()
-                                        .setAction(action)
-                                        .setMemberID(member)
-                                        .setAlarm(AlarmType.NOSPACE)
-                                        .build());
+        var _ = MaintenanceGrpc.newBlockingStub(client.channel())
+                .alarm(AlarmRequest.newBuilder()
+                        .setAction(action)
+                        .setMemberID(member)
+                        .setAlarm(AlarmType.NOSPACE)
+                        .build());
     }
 }

@@ -31,27 +31,26 @@ import turtlelab.node.app.TestNode;
  */
 @Tag(LongTags.LOAD)
 final class HeapTableIT {
-    private static final String TABLE =
-            """
+    private static final String TABLE = """
             MB   small  100kB  1MB  keys  watches
             128    -      x     x     -      x
             256    -      -     -     -      -
             512    -      -     -     -      -
             """;
 
-    private static final Map<String, Supplier<StressLoad>> LOADS =
-            Map.of(
-                    "small", () -> new WritersLoad(1000, 100),
-                    "100kB", () -> new WritersLoad(512, 100_000),
-                    "1MB", () -> new WritersLoad(128, 1_000_000),
-                    "keys", NewKeysLoad::new,
-                    "watches", WatchersLoad::new);
+    private static final Map<String, Supplier<StressLoad>> LOADS = Map.of(
+            "small", () -> new WritersLoad(1000, 100),
+            "100kB", () -> new WritersLoad(512, 100_000),
+            "1MB", () -> new WritersLoad(128, 1_000_000),
+            "keys", NewKeysLoad::new,
+            "watches", WatchersLoad::new);
 
     private static final int SECONDS = Integer.getInteger("heap.table", 0);
     private static final int CONCURRENCY = ThoroughMode.times(1, 3);
     private static final Duration SHORT_RUN = Duration.ofSeconds(1);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     record Cell(int heap, String load) {
         @Override
@@ -86,7 +85,8 @@ final class HeapTableIT {
             process.exitWithin(10);
         }
         try (var _ = start(node, cell)) {
-            var channel = NettyChannelBuilder.forAddress(address(node)).usePlaintext().build();
+            var channel =
+                    NettyChannelBuilder.forAddress(address(node)).usePlaintext().build();
             assertThat(load.missing(channel)).isEmpty();
             end(channel);
         }
@@ -94,11 +94,8 @@ final class HeapTableIT {
 
     /** Returns when it has elected itself and serves. */
     private ServerProcess start(TestNode node, Cell cell) throws Exception {
-        var process =
-                ServerProcess.startTurtled(
-                        directory.resolve("log"),
-                        Map.of("TURTLED_HEAP", cell.heap + "m"),
-                        node.flags(node.entry()));
+        var process = ServerProcess.startTurtled(
+                directory.resolve("log"), Map.of("TURTLED_HEAP", cell.heap + "m"), node.flags(node.entry()));
         eventually(() -> !process.isAlive() || node.fetch("/health").contains("health"));
         assertThat(process.isAlive()).as(process::output).isTrue();
         return process;

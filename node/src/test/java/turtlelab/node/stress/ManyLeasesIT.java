@@ -49,7 +49,9 @@ final class ManyLeasesIT {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static OracleServer node;
 
     private ManagedChannel channel;
@@ -81,9 +83,7 @@ final class ManyLeasesIT {
         grant(LEASES, 36_000);
         long took = System.nanoTime() - from;
         long each = (usedBytes() - before) / LEASES;
-        System.out.printf(
-                "%d leases: %d bytes of heap each, granted in %d ms%n",
-                LEASES, each, took / 1_000_000);
+        System.out.printf("%d leases: %d bytes of heap each, granted in %d ms%n", LEASES, each, took / 1_000_000);
         assertThat(listed()).isEqualTo(LEASES);
         assertThat(each * LEASES).isLessThan((long) MAX_BYTES * LEASES + SPARE_BYTES);
     }
@@ -139,14 +139,15 @@ final class ManyLeasesIT {
     private void put() {
         KVGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
+                .put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .build());
     }
 
     private static long listed() throws Exception {
-        var request =
-                HttpRequest.newBuilder(URI.create(node.url() + "/v3/lease/leases"))
-                        .POST(HttpRequest.BodyPublishers.ofString("{}"))
-                        .build();
+        var request = HttpRequest.newBuilder(URI.create(node.url() + "/v3/lease/leases"))
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
         var body = HTTP.send(request, BodyHandlers.ofString()).body();
         return Pattern.compile("\"ID\"").matcher(body).results().count();
     }

@@ -56,10 +56,9 @@ class ManyRequestsTest {
             puts.add(put("k" + i, LARGE));
         }
         for (var put : puts) {
-            assertThat(
-                            put.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
-                                    .getHeader()
-                                    .getRevision())
+            assertThat(put.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                            .getHeader()
+                            .getRevision())
                     .isPositive();
         }
         var last = KVGrpc.newBlockingStub(channel).range(range("k99"));
@@ -71,15 +70,16 @@ class ManyRequestsTest {
         open(Duration.ofMinutes(1));
         var held = List.of(held(), held());
         var large = put("large", LARGE);
-        assertThat(
-                        put("small", 1)
-                                .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
-                                .getHeader()
-                                .getRevision())
+        assertThat(put("small", 1)
+                        .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                        .getHeader()
+                        .getRevision())
                 .isPositive();
         assertThat(large.isDone()).isFalse();
         held.getFirst().complete(null);
-        assertThat(large.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getHeader().getRevision())
+        assertThat(large.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                        .getHeader()
+                        .getRevision())
                 .isPositive();
     }
 
@@ -104,7 +104,9 @@ class ManyRequestsTest {
         }
         var last = put("last", LARGE);
         held.getFirst().complete(null);
-        assertThat(last.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getHeader().getRevision())
+        assertThat(last.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                        .getHeader()
+                        .getRevision())
                 .isPositive();
     }
 
@@ -115,13 +117,13 @@ class ManyRequestsTest {
         var requests = WatchGrpc.newStub(channel).watch(new Responses(created));
         var large = WatchCreateRequest.newBuilder().setKey(utf8("w".repeat(LARGE)));
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(large).build());
-        assertThat(created.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getCreated()).isTrue();
+        assertThat(created.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getCreated())
+                .isTrue();
         var _ = end.thenRun(() -> requests.onError(new IllegalStateException("enough")));
         return end;
     }
 
-    private record Responses(CompletableFuture<WatchResponse> first)
-            implements StreamObserver<WatchResponse> {
+    private record Responses(CompletableFuture<WatchResponse> first) implements StreamObserver<WatchResponse> {
         @Override
         public void onNext(WatchResponse response) {
             first.complete(response);

@@ -98,18 +98,16 @@ class ManyResponsesTest {
         assertThat(read(range("small")).get().getKvsCount()).isOne();
         assertThat(third.isDone()).isFalse();
         first.cancel();
-        assertThat(
-                        third.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
-                                .getKvs(0)
-                                .getValue()
-                                .size())
+        assertThat(third.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                        .getKvs(0)
+                        .getValue()
+                        .size())
                 .isEqualTo(LARGE);
         second.cancel();
         for (int i = 0; i < 5; i++) { // A sent response holds no memory.
-            assertThat(
-                            read(range("k"))
-                                    .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
-                                    .getKvsCount())
+            assertThat(read(range("k"))
+                            .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                            .getKvsCount())
                     .isOne();
         }
     }
@@ -140,9 +138,7 @@ class ManyResponsesTest {
         put("k");
         put("less", "v".repeat(LARGE / 2));
         for (int i = 0; i < 5; i++) {
-            assertThat(posted("{\"key\":\"aw==\"}"))
-                    .startsWith("429")
-                    .contains("response too large");
+            assertThat(posted("{\"key\":\"aw==\"}")).startsWith("429").contains("response too large");
             assertThat(posted("{\"key\":\"bGVzcw==\"}")).startsWith("200").contains("dnZ2");
         }
         var streamed = read(range("k")).get();
@@ -151,10 +147,9 @@ class ManyResponsesTest {
 
     private String posted(String body) throws Exception {
         try (var client = HttpClient.newHttpClient()) {
-            var request =
-                    HttpRequest.newBuilder(URI.create(port.url() + "/v3/kv/range"))
-                            .POST(HttpRequest.BodyPublishers.ofString(body))
-                            .build();
+            var request = HttpRequest.newBuilder(URI.create(port.url() + "/v3/kv/range"))
+                    .POST(HttpRequest.BodyPublishers.ofString(body))
+                    .build();
             var answer = client.send(request, BodyHandlers.ofString());
             return answer.statusCode() + " " + answer.body();
         }

@@ -29,7 +29,8 @@ final class MaxRequestBytesIT {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[3_000_000]);
     private static final ByteString KEY = ByteString.copyFromUtf8("large");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Closer running = new Closer();
     private final Map<TestNode, ManagedChannel> channels = new HashMap<>();
@@ -53,7 +54,8 @@ final class MaxRequestBytesIT {
         eventually(() -> large.healthy() && usual.healthy());
         for (var leader : List.of(usual, large, usual)) {
             lead(leader, leader == usual ? large : usual);
-            var _ = kv(large).put(PutRequest.newBuilder().setKey(KEY).setValue(VALUE).build());
+            var _ = kv(large)
+                    .put(PutRequest.newBuilder().setKey(KEY).setValue(VALUE).build());
             for (var node : List.of(large, usual)) {
                 var read = kv(node).range(RangeRequest.newBuilder().setKey(KEY).build());
                 assertThat(read.getKvs(0).getValue()).isEqualTo(VALUE);
@@ -66,28 +68,23 @@ final class MaxRequestBytesIT {
 
     private static void lead(TestNode wanted, TestNode other) {
         var self = wanted.node().replica().self();
-        eventually(
-                () -> {
-                    if (wanted.node().replica().status().leader().equals(self)) {
-                        return true;
-                    }
-                    var _ = other.node().replica().transferLeadership(self).join();
-                    return false;
-                });
+        eventually(() -> {
+            if (wanted.node().replica().status().leader().equals(self)) {
+                return true;
+            }
+            var _ = other.node().replica().transferLeadership(self).join();
+            return false;
+        });
     }
 
     private KVGrpc.KVBlockingStub kv(TestNode node) {
-        var channel =
-                channels.computeIfAbsent(
-                        node,
-                        _ ->
-                                NettyChannelBuilder.forAddress(
-                                                new InetSocketAddress(node.host(), 2379))
-                                        .usePlaintext()
-                                        .maxInboundMessageSize(VALUE.size() + 1000)
-                                        .build());
-        return KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
+        var channel = channels.computeIfAbsent(
+                node,
+                _ -> NettyChannelBuilder.forAddress(new InetSocketAddress(node.host(), 2379))
+                        .usePlaintext()
+                        .maxInboundMessageSize(VALUE.size() + 1000)
+                        .build());
+        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private TestNode node(int number) {

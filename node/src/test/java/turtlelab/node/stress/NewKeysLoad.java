@@ -44,9 +44,7 @@ public final class NewKeysLoad implements StressLoad {
     private void write(ManagedChannel channel, long deadline) {
         try {
             while (!TimeSource.SYSTEM.isPast(deadline)) {
-                var kv =
-                        KVGrpc.newBlockingStub(channel)
-                                .withDeadlineAfter(TestTimeouts.seconds(60), TimeUnit.SECONDS);
+                var kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(TestTimeouts.seconds(60), TimeUnit.SECONDS);
                 var _ = kv.txn(hundred(next.getAndAdd(AT_ONCE)));
                 acknowledged.addAndGet(AT_ONCE);
             }
@@ -67,15 +65,12 @@ public final class NewKeysLoad implements StressLoad {
 
     @Override
     public List<String> missing(ManagedChannel node) {
-        var all =
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("new-"))
-                        .setRangeEnd(ByteString.copyFromUtf8("new."))
-                        .setCountOnly(true);
+        var all = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("new-"))
+                .setRangeEnd(ByteString.copyFromUtf8("new."))
+                .setCountOnly(true);
         long there = KVGrpc.newBlockingStub(node).range(all.build()).getCount();
-        return there >= acknowledged.get() && there > 0
-                ? List.of()
-                : List.of(acknowledged.get() - there + " keys");
+        return there >= acknowledged.get() && there > 0 ? List.of() : List.of(acknowledged.get() - there + " keys");
     }
 
     @Override

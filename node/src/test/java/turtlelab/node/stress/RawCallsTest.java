@@ -60,9 +60,7 @@ class RawCallsTest {
     @ParameterizedTest
     @ValueSource(ints = {129, 200, 1000, 100_000})
     void whatIsNestedDeeperIsTooManyOperations(int depth) {
-        assertRefused(
-                () -> txn(nested(depth)),
-                "INVALID_ARGUMENT: etcdserver: too many operations in txn request");
+        assertRefused(() -> txn(nested(depth)), "INVALID_ARGUMENT: etcdserver: too many operations in txn request");
         assertThat(txn(nested(1)).getSucceeded()).isTrue();
     }
 
@@ -74,17 +72,14 @@ class RawCallsTest {
         assertRefused(() -> txn(truncated), why);
         var watch = raw(WatchGrpc.getWatchMethod());
         assertRefused(
-                () ->
-                        ClientCalls.blockingServerStreamingCall(
-                                        channel, watch, CallOptions.DEFAULT, MALFORMED)
-                                .next(),
+                () -> ClientCalls.blockingServerStreamingCall(channel, watch, CallOptions.DEFAULT, MALFORMED)
+                        .next(),
                 why);
         assertThat(txn(nested(1)).getSucceeded()).isTrue();
     }
 
     private TxnResponse txn(byte[] message) {
-        var answers =
-                ProtoUtils.marshallerWithRecursionLimit(TxnResponse.getDefaultInstance(), 1000);
+        var answers = ProtoUtils.marshallerWithRecursionLimit(TxnResponse.getDefaultInstance(), 1000);
         return ClientCalls.blockingUnaryCall(
                 channel,
                 KVGrpc.getTxnMethod().toBuilder(new RawBytes(), answers).build(),

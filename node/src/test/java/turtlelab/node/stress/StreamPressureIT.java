@@ -59,11 +59,12 @@ final class StreamPressureIT {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final int MEBI = 1 << 20;
     private static final Pattern SNAPSHOT_LINE =
-            Pattern.compile(
-                    "\\{\"result\":\\{(?:\"remaining_bytes\":\"([0-9]+)\",)?"
-                            + "\"blob\":\"([A-Za-z0-9+/=]+)\",\"version\":\"3.5.0\"}}");
+            Pattern.compile("\\{\"result\":\\{(?:\"remaining_bytes\":\"([0-9]+)\",)?"
+                    + "\"blob\":\"([A-Za-z0-9+/=]+)\",\"version\":\"3.5.0\"}}");
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static OracleServer node;
 
     private ManagedChannel channel;
@@ -143,8 +144,7 @@ final class StreamPressureIT {
                 next = reader.received(next);
             }
             // Of ten megabytes the node holds those in flight and one queued mebibyte.
-            assertThat(metric("etcd_debugging_mvcc_pending_events_total"))
-                    .isBetween(1.0, 2.0 * MEBI / 50_000);
+            assertThat(metric("etcd_debugging_mvcc_pending_events_total")).isBetween(1.0, 2.0 * MEBI / 50_000);
         } finally {
             others.shutdownNow();
         }
@@ -157,7 +157,8 @@ final class StreamPressureIT {
     @Test
     void aKeepaliveClientThatNeverReadsDoesNotBlockOthers() throws Exception {
         var lease = LeaseGrpc.newBlockingStub(channel);
-        var id = lease.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build()).getID();
+        var id = lease.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
         var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
         for (int i = 0; i < 50; i++) {
             var deaf = new Stream<>(channel, LeaseGrpc.getLeaseKeepAliveMethod());
@@ -182,12 +183,11 @@ final class StreamPressureIT {
         var stream = watch(channel);
         stream.take(Integer.MAX_VALUE);
         // fragment = true is field 8, which the library's messages lack.
-        var wanted =
-                WatchCreateRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("f"))
-                        .setRangeEnd(ByteString.copyFromUtf8("g"))
-                        .setPrevKv(true)
-                        .mergeFrom(new byte[] {0x40, 1});
+        var wanted = WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("f"))
+                .setRangeEnd(ByteString.copyFromUtf8("g"))
+                .setPrevKv(true)
+                .mergeFrom(new byte[] {0x40, 1});
         stream.send(WatchRequest.newBuilder().setCreateRequest(wanted).build());
         stream.await(1);
         large();
@@ -207,10 +207,9 @@ final class StreamPressureIT {
         put(KEY, 100_000);
         var blobs = ByteString.EMPTY;
         long left = Long.MAX_VALUE;
-        var responses =
-                MaintenanceGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(TestTimeouts.seconds(60), TimeUnit.SECONDS)
-                        .snapshot(SnapshotRequest.getDefaultInstance());
+        var responses = MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(TestTimeouts.seconds(60), TimeUnit.SECONDS)
+                .snapshot(SnapshotRequest.getDefaultInstance());
         while (responses.hasNext()) {
             var response = responses.next();
             assertThat(response.getRemainingBytes()).isLessThanOrEqualTo(left);
@@ -253,10 +252,9 @@ final class StreamPressureIT {
     @Test
     void theGatewayStreamsASnapshotInLinesThatCountDownToItsChecksum() throws Exception {
         put(KEY, MEBI);
-        var request =
-                HttpRequest.newBuilder(URI.create(node.url() + "/v3/maintenance/snapshot"))
-                        .POST(HttpRequest.BodyPublishers.ofString("{}"))
-                        .build();
+        var request = HttpRequest.newBuilder(URI.create(node.url() + "/v3/maintenance/snapshot"))
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
         var response = HTTP.send(request, BodyHandlers.ofString());
         assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
         assertThat(response.body()).endsWith("\"}}\n");
@@ -273,8 +271,7 @@ final class StreamPressureIT {
         assertThat(lines).hasSizeGreaterThan(4);
         assertThat(told.subList(0, told.size() - 1)).allMatch(total -> total == content);
         assertThat(lines.subList(0, lines.size() - 2)).allMatch(it -> it.contains("remaining"));
-        assertThat(lines.subList(lines.size() - 2, lines.size()))
-                .noneMatch(it -> it.contains("remaining"));
+        assertThat(lines.subList(lines.size() - 2, lines.size())).noneMatch(it -> it.contains("remaining"));
     }
 
     private static ManagedChannel channel() {

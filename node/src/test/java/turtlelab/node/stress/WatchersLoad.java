@@ -45,9 +45,7 @@ public final class WatchersLoad implements StressLoad {
     @Override
     public List<String> missing(ManagedChannel node) {
         var range = RangeRequest.newBuilder().setKey(KEY).build();
-        return KVGrpc.newBlockingStub(node).range(range).getCount() == 1
-                ? List.of()
-                : List.of("it");
+        return KVGrpc.newBlockingStub(node).range(range).getCount() == 1 ? List.of() : List.of("it");
     }
 
     @Override
@@ -62,14 +60,14 @@ public final class WatchersLoad implements StressLoad {
 
         @Override
         public void beforeStart(ClientCallStreamObserver<WatchRequest> node) {
-            node.setOnReadyHandler(
-                    () -> {
-                        while (node.isReady() && asked < MAX_WATCHES && refused.getCount() > 0) {
-                            var key = ByteString.copyFromUtf8("watched-" + asked++);
-                            var create = WatchCreateRequest.newBuilder().setKey(key);
-                            node.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
-                        }
-                    });
+            node.setOnReadyHandler(() -> {
+                while (node.isReady() && asked < MAX_WATCHES && refused.getCount() > 0) {
+                    var key = ByteString.copyFromUtf8("watched-" + asked++);
+                    var create = WatchCreateRequest.newBuilder().setKey(key);
+                    node.onNext(
+                            WatchRequest.newBuilder().setCreateRequest(create).build());
+                }
+            });
         }
 
         @Override

@@ -67,14 +67,13 @@ public final class WritersLoad implements StressLoad {
         if (acknowledged.isEmpty()) {
             missing.add("any write: all were refused");
         }
-        acknowledged.forEach(
-                (writer, number) -> {
-                    var range = RangeRequest.newBuilder().setKey(key(writer)).build();
-                    var answer = KVGrpc.newBlockingStub(node).range(range);
-                    if (answer.getKvsCount() == 0 || number(answer.getKvs(0).getValue()) < number) {
-                        missing.add("write " + number + " of writer " + writer);
-                    }
-                });
+        acknowledged.forEach((writer, number) -> {
+            var range = RangeRequest.newBuilder().setKey(key(writer)).build();
+            var answer = KVGrpc.newBlockingStub(node).range(range);
+            if (answer.getKvsCount() == 0 || number(answer.getKvs(0).getValue()) < number) {
+                missing.add("write " + number + " of writer " + writer);
+            }
+        });
         return missing;
     }
 
@@ -105,7 +104,10 @@ public final class WritersLoad implements StressLoad {
         }
 
         void write(long number) {
-            var put = PutRequest.newBuilder().setKey(key(index)).setValue(value(number)).build();
+            var put = PutRequest.newBuilder()
+                    .setKey(key(index))
+                    .setValue(value(number))
+                    .build();
             Futures.addCallback(
                     node.put(put),
                     new FutureCallback<PutResponse>() {

@@ -58,8 +58,7 @@ final class FrameDecoderTest {
         for (int length : new int[] {0, -1, FrameDecoder.MAX_FRAME_BYTES + 1, Integer.MAX_VALUE}) {
             var stream = new EmbeddedChannel(FrameDecoder.forOutbound());
             var head = Unpooled.buffer().writeInt(length).writeInt(0);
-            assertThatThrownBy(() -> stream.writeInbound(head))
-                    .hasMessageContaining("frame of " + length + " bytes");
+            assertThatThrownBy(() -> stream.writeInbound(head)).hasMessageContaining("frame of " + length + " bytes");
         }
     }
 
@@ -82,30 +81,18 @@ final class FrameDecoderTest {
     /** The checksum is right, so the damage reaches the handshake and message parsers. */
     @Test
     void damagedContentIsDecodedOrEndsTheStream() {
-        var hello =
-                new HandshakeRequest(
-                        HandshakeRequest.VERSION,
-                        new ClusterId(1),
-                        new MemberId(2),
-                        new MemberId(3),
-                        "http://a:2380");
-        var frame =
-                FrameWriter.handshake(UnpooledByteBufAllocator.DEFAULT, hello)
-                        .skipBytes(HandshakeRequest.magic().length + FrameWriter.HEADER_BYTES + 1);
+        var hello = new HandshakeRequest(
+                HandshakeRequest.VERSION, new ClusterId(1), new MemberId(2), new MemberId(3), "http://a:2380");
+        var frame = FrameWriter.handshake(UnpooledByteBufAllocator.DEFAULT, hello)
+                .skipBytes(HandshakeRequest.magic().length + FrameWriter.HEADER_BYTES + 1);
         var entry = new RaftEntry(8, 3, EntryKind.COMMAND, Bytes.utf8("put"));
-        var append =
-                MessageCodec.encode(
-                        new RaftMessage.AppendEntries(
-                                new MemberId(2),
-                                new MemberId(3),
-                                3,
-                                new LogPosition(7, 3),
-                                List.of(entry),
-                                6));
+        var append = MessageCodec.encode(new RaftMessage.AppendEntries(
+                new MemberId(2), new MemberId(3), 3, new LogPosition(7, 3), List.of(entry), 6));
         ByteMutator.fuzz(
                 List.of(ByteBufUtil.getBytes(frame)),
                 2_000,
-                bytes -> decodes(bytes, content -> HandshakeRequest.read(content).senderUrls()));
+                bytes ->
+                        decodes(bytes, content -> HandshakeRequest.read(content).senderUrls()));
         ByteMutator.fuzz(
                 List.of(ByteBufUtil.getBytes(Unpooled.wrappedBuffer(append))),
                 2_000,
@@ -119,10 +106,7 @@ final class FrameDecoderTest {
     private static boolean decodes(byte[] content, ContentParser parser) {
         var stream = new EmbeddedChannel(FrameDecoder.forOutbound());
         stream.writeInbound(
-                FrameWriter.frame(
-                        UnpooledByteBufAllocator.DEFAULT,
-                        PeerFrame.Kind.MESSAGE,
-                        ByteBuffer.wrap(content)));
+                FrameWriter.frame(UnpooledByteBufAllocator.DEFAULT, PeerFrame.Kind.MESSAGE, ByteBuffer.wrap(content)));
         var frame = stream.<PeerFrame>readInbound();
         try {
             var _ = parser.parse(frame.content());

@@ -36,7 +36,9 @@ final class PeerKeepaliveTest {
     void aReceiverOfBytesWithoutPingsSendsAPong() {
         var called = new EmbeddedChannel(new InboundConnection.KeepaliveSender(time));
         called.writeInbound(Unpooled.copyLong(1));
-        assertThat(called.<ByteBuf>readOutbound()).as("there was time for a ping").isNull();
+        assertThat(called.<ByteBuf>readOutbound())
+                .as("there was time for a ping")
+                .isNull();
         time.advance(Duration.ofSeconds(3));
         called.writeInbound(Unpooled.copyLong(1), Unpooled.copyLong(2));
         var caller = new EmbeddedChannel(FrameDecoder.forOutbound());
@@ -47,9 +49,7 @@ final class PeerKeepaliveTest {
 
     @Test
     void aLinkReportsItsTimeoutEvenWithManyPendingWrites() throws Exception {
-        var local =
-                new LocalPeer(
-                        CLUSTER, SELF, UrlSet.parse("http://127.8.1.1:1"), time, PortTls.NONE);
+        var local = new LocalPeer(CLUSTER, SELF, UrlSet.parse("http://127.8.1.1:1"), time, PortTls.NONE);
         try (var mute = new ServerSocket(0, 1, InetAddress.getByName("127.8.1.2"));
                 var network = new PeerTransport(local, new NoOpListener())) {
             network.membershipChanged(other(mute.getLocalPort()));
@@ -60,8 +60,7 @@ final class PeerKeepaliveTest {
                 network.send(OTHER, new RaftMessage.ForwardedCommands(SELF, OTHER, 1, 1, much));
                 time.advance(Duration.ofSeconds(6));
                 eventually(() -> network.activeFor(OTHER).isEmpty());
-                assertThat(network.statuses().getFirst().problem())
-                        .isEqualTo("no response for 5 s");
+                assertThat(network.statuses().getFirst().problem()).isEqualTo("no response for 5 s");
             }
         }
     }
@@ -74,9 +73,7 @@ final class PeerKeepaliveTest {
 
     private static byte[] handshakeResponse() {
         var welcome = new HandshakeResponse(HandshakeResponse.Status.ACCEPTED, CLUSTER, OTHER);
-        var frame =
-                FrameWriter.frame(
-                        UnpooledByteBufAllocator.DEFAULT, PeerFrame.Kind.GREETING, welcome::write);
+        var frame = FrameWriter.frame(UnpooledByteBufAllocator.DEFAULT, PeerFrame.Kind.GREETING, welcome::write);
         var bytes = new byte[frame.readableBytes()];
         frame.readBytes(bytes).release();
         return bytes;

@@ -46,25 +46,23 @@ class PeerLoopTest {
 
     @Test
     void socketsAreServedWhenABusyEnginePolls() throws Exception {
-        loop.start(
-                () -> {
-                    while (!over.get()) {
-                        loop.runPending();
-                    }
-                });
+        loop.start(() -> {
+            while (!over.get()) {
+                loop.runPending();
+            }
+        });
         assertThat(onSockets()).isEqualTo("raft");
     }
 
     @Test
     void wakingEndsTheSleepOrTheNextOne() throws Exception {
         var awake = new CountDownLatch(2);
-        loop.start(
-                () -> {
-                    loop.sleep(LONG);
-                    awake.countDown();
-                    loop.sleep(LONG);
-                    awake.countDown();
-                });
+        loop.start(() -> {
+            loop.sleep(LONG);
+            awake.countDown();
+            loop.sleep(LONG);
+            awake.countDown();
+        });
         for (int i = 0; i < 100 && !awake.await(100, TimeUnit.MILLISECONDS); i++) {
             loop.wake();
         }
@@ -74,14 +72,13 @@ class PeerLoopTest {
     @Test
     void aWakeupAfterTheSocketsWerePolledIsNotLost() throws Exception {
         var awake = new CountDownLatch(1);
-        loop.start(
-                () -> {
-                    wakeFromElsewhere();
-                    loop.runPending();
-                    wakeFromElsewhere();
-                    loop.sleep(LONG);
-                    awake.countDown();
-                });
+        loop.start(() -> {
+            wakeFromElsewhere();
+            loop.runPending();
+            wakeFromElsewhere();
+            loop.sleep(LONG);
+            awake.countDown();
+        });
         assertThat(awake.await(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isTrue();
     }
 

@@ -28,7 +28,8 @@ final class PeerTransportTest {
             assertThat(b.nextTerm()).isEqualTo(7);
             assertThat(a.nextTerm()).isEqualTo(8);
             eventually(() -> a.transport().activeFor(b.id()).isPresent());
-            assertThat(a.roundTrips.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS)).isPositive();
+            assertThat(a.roundTrips.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+                    .isPositive();
         }
     }
 

@@ -32,15 +32,11 @@ final class TestPeer implements PeerListener, AutoCloseable {
     private final MemberId id;
     private final Thread acceptor = Thread.ofVirtual().unstarted(this::accept);
 
-    private TestPeer(ServerSocketChannel socket, ClusterId cluster, MemberId id)
-            throws IOException {
+    private TestPeer(ServerSocketChannel socket, ClusterId cluster, MemberId id) throws IOException {
         this.socket = socket;
         this.id = id;
-        this.transport =
-                new PeerTransport(
-                        new LocalPeer(
-                                cluster, id, UrlSet.parse(url()), TimeSource.SYSTEM, PortTls.NONE),
-                        this);
+        this.transport = new PeerTransport(
+                new LocalPeer(cluster, id, UrlSet.parse(url()), TimeSource.SYSTEM, PortTls.NONE), this);
     }
 
     static TestPeer open(long cluster, long id) throws IOException {
@@ -125,7 +121,9 @@ final class TestPeer implements PeerListener, AutoCloseable {
     @Override
     public void close() throws Exception {
         socket.close();
-        assertThat(acceptor.join(TestTimeouts.ofSeconds(5))).as("the port is free again").isTrue();
+        assertThat(acceptor.join(TestTimeouts.ofSeconds(5)))
+                .as("the port is free again")
+                .isTrue();
         transport.close();
     }
 }

@@ -34,9 +34,8 @@ class IntervalTreeTest {
             }
             var key = key();
             assertThat(found(tree, key))
-                    .isEqualTo(
-                            Set.copyOf(
-                                    ranges.stream().filter(range -> range.contains(key)).toList()));
+                    .isEqualTo(Set.copyOf(
+                            ranges.stream().filter(range -> range.contains(key)).toList()));
             assertThat(tree.covers(key)).isEqualTo(!found(tree, key).isEmpty());
         }
     }
@@ -45,8 +44,7 @@ class IntervalTreeTest {
     void theSameRangeIsTheSameGroup() {
         var tree = new IntervalTree();
         var range = new KeyRange(Bytes.utf8("a"), Bytes.utf8("b"));
-        assertThat(tree.groupOf(range))
-                .isSameAs(tree.groupOf(new KeyRange(Bytes.utf8("a"), Bytes.utf8("b"))));
+        assertThat(tree.groupOf(range)).isSameAs(tree.groupOf(new KeyRange(Bytes.utf8("a"), Bytes.utf8("b"))));
     }
 
     private static Set<KeyRange> found(IntervalTree tree, Bytes key) {

@@ -48,21 +48,14 @@ class RandomWatchTest {
         }
         expected.keySet().forEach(client -> client.accepts(Integer.MAX_VALUE));
         fixture.run();
-        expected.forEach(
-                (client, requests) ->
-                        requests.forEach(
-                                (id, request) ->
-                                        assertThat(client.events(id))
-                                                .isEqualTo(expected(happened, request))));
+        expected.forEach((client, requests) -> requests.forEach(
+                (id, request) -> assertThat(client.events(id)).isEqualTo(expected(happened, request))));
     }
 
     private static List<String> expected(List<String> happened, WatchStreamRequest.Create request) {
         return happened.stream()
-                .filter(
-                        event ->
-                                request.range().contains(Bytes.utf8(event.split("=", 2)[0]))
-                                        && Long.parseLong(event.split("@", 2)[1])
-                                                >= request.start())
+                .filter(event -> request.range().contains(Bytes.utf8(event.split("=", 2)[0]))
+                        && Long.parseLong(event.split("@", 2)[1]) >= request.start())
                 .map(event -> "PUT " + event)
                 .toList();
     }

@@ -38,7 +38,9 @@ class SnapshotWatchTest {
     private static final MemberId SELF = new MemberId(1);
     private static final Duration NEVER = Duration.ofDays(1);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final Reader reader = new Reader();
     private LocalReplica leader;
     private LocalReplica follower;
@@ -127,9 +129,7 @@ class SnapshotWatchTest {
     }
 
     private static void put(LocalReplica replica, long index) {
-        var put =
-                new Operation.Put(
-                        Bytes.utf8("k"), Bytes.utf8("x".repeat(200)), 0, false, false, false);
+        var put = new Operation.Put(Bytes.utf8("k"), Bytes.utf8("x".repeat(200)), 0, false, false, false);
         replica.apply(entry(index, new Command.Write(put)));
         replica.endOfBatch();
     }
@@ -153,14 +153,8 @@ class SnapshotWatchTest {
     }
 
     private LocalReplica replica(String name) throws IOException {
-        var settings =
-                new ReplicaSettings(
-                        SELF,
-                        new ClusterId(7),
-                        Duration.ofSeconds(1),
-                        -1,
-                        TimeSource.SYSTEM,
-                        new ThrowingHandler());
+        var settings = new ReplicaSettings(
+                SELF, new ClusterId(7), Duration.ofSeconds(1), -1, TimeSource.SYSTEM, new ThrowingHandler());
         return LocalReplica.open(settings, Storage.open(folder.resolve(name)));
     }
 
@@ -189,8 +183,7 @@ class SnapshotWatchTest {
         List<Long> revisions(long id) {
             var revisions = new ArrayList<Long>();
             for (var response : received) {
-                if (response instanceof WatchStreamResponse.Events(var of, var batch, _)
-                        && of == id) {
+                if (response instanceof WatchStreamResponse.Events(var of, var batch, var _) && of == id) {
                     batch.events().forEach(event -> revisions.add(event.kv().modRevision()));
                 }
             }

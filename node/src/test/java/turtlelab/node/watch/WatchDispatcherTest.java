@@ -57,12 +57,8 @@ class WatchDispatcherTest {
     @Test
     void aRevisionIsSentAsAWhole() {
         var client = fixture.client();
-        client.sends(
-                new WatchStreamRequest.Create(
-                        new KeyRange(Bytes.utf8("a"), Bytes.utf8("z")),
-                        0,
-                        0,
-                        WatchStreamRequest.Options.ALL));
+        client.sends(new WatchStreamRequest.Create(
+                new KeyRange(Bytes.utf8("a"), Bytes.utf8("z")), 0, 0, WatchStreamRequest.Options.ALL));
         var puts = new ArrayList<Operation>();
         for (int i = 0; i < 500; i++) {
             puts.add(put("k" + i));
@@ -78,17 +74,16 @@ class WatchDispatcherTest {
         fixture.put("a", "1");
         var client = fixture.client();
         var range = KeyRange.single(Bytes.utf8("a"));
-        client.sends(
-                create(range, new WatchStreamRequest.Options(false, true, true, false, false)));
-        client.sends(
-                create(range, new WatchStreamRequest.Options(true, false, false, false, false)));
+        client.sends(create(range, new WatchStreamRequest.Options(false, true, true, false, false)));
+        client.sends(create(range, new WatchStreamRequest.Options(true, false, false, false, false)));
         fixture.put("a", "2");
         fixture.write(new Operation.Delete(range, false));
         fixture.run();
         assertThat(client.events(0)).containsExactly("DELETE a=@4");
         assertThat(client.events(1)).containsExactly("PUT a=2@3");
         var deletion = (WatchStreamResponse.Events) client.received.getLast();
-        var first = client.received.stream().filter(answer -> answer.events() > 0).toList();
+        var first =
+                client.received.stream().filter(answer -> answer.events() > 0).toList();
         assertThat(first).hasSize(2);
         assertThat(previous(first, 0)).isEqualTo("2");
         assertThat(deletion.batch().revision()).isEqualTo(4);
@@ -121,9 +116,7 @@ class WatchDispatcherTest {
         client.sends(WatchFixture.watch("a", 5));
         fixture.run();
         assertThat(client.received)
-                .contains(
-                        new WatchStreamResponse.Created(0, 6),
-                        new WatchStreamResponse.Compacted(0, 5));
+                .contains(new WatchStreamResponse.Created(0, 6), new WatchStreamResponse.Compacted(0, 5));
         assertThat(client.events(1)).containsExactly("PUT a=3@5", "PUT a=4@6");
         assertThat(fixture.dispatcher.stats().watches()).isEqualTo(1);
     }
@@ -180,8 +173,7 @@ class WatchDispatcherTest {
         assertThat(told).isNotEmpty().hasSizeLessThan(5_000);
         assertThat(told.getFirst()).endsWith("@2");
         assertThat(told.getLast()).endsWith("@" + (told.size() + 1));
-        assertThat(client.received.getLast())
-                .isEqualTo(new WatchStreamResponse.Compacted(0, 5_900));
+        assertThat(client.received.getLast()).isEqualTo(new WatchStreamResponse.Compacted(0, 5_900));
         assertThat(fixture.dispatcher.stats().watches()).isZero();
     }
 
@@ -199,20 +191,15 @@ class WatchDispatcherTest {
                         new WatchStreamResponse.Created(1, 1),
                         new WatchStreamResponse.Created(2, 1),
                         new WatchStreamResponse.Created(-7, 1),
-                        new WatchStreamResponse.Refused(
-                                WatchStreamResponse.Reason.DUPLICATE_ID, 1));
+                        new WatchStreamResponse.Refused(WatchStreamResponse.Reason.DUPLICATE_ID, 1));
     }
 
     @Test
     void anEmptyRangeIsRefused() {
         var client = fixture.client();
-        client.sends(
-                create(
-                        new KeyRange(Bytes.utf8("b"), Bytes.utf8("a")),
-                        WatchStreamRequest.Options.ALL));
+        client.sends(create(new KeyRange(Bytes.utf8("b"), Bytes.utf8("a")), WatchStreamRequest.Options.ALL));
         assertThat(client.received)
-                .containsExactly(
-                        new WatchStreamResponse.Refused(WatchStreamResponse.Reason.EMPTY_RANGE, 1));
+                .containsExactly(new WatchStreamResponse.Refused(WatchStreamResponse.Reason.EMPTY_RANGE, 1));
     }
 
     @Test
@@ -223,9 +210,7 @@ class WatchDispatcherTest {
             client.sends(WatchFixture.watch(name, 0));
         }
         var refused = new WatchStreamResponse.Refused(WatchStreamResponse.Reason.TOO_MANY, 1);
-        assertThat(client.received)
-                .contains(refused)
-                .startsWith(new WatchStreamResponse.Created(0, 1));
+        assertThat(client.received).contains(refused).startsWith(new WatchStreamResponse.Created(0, 1));
         client.sends(new WatchStreamRequest.Cancel(0));
         client.sends(WatchFixture.watch(name, 0));
         assertThat(client.received.getLast()).isInstanceOf(WatchStreamResponse.Created.class);
@@ -244,9 +229,7 @@ class WatchDispatcherTest {
         fixture.put("a", "1");
         fixture.run();
         assertThat(client.received)
-                .containsExactly(
-                        new WatchStreamResponse.Created(0, 1),
-                        new WatchStreamResponse.Canceled(0, 1));
+                .containsExactly(new WatchStreamResponse.Created(0, 1), new WatchStreamResponse.Canceled(0, 1));
         assertThat(fixture.dispatcher.stats()).isEqualTo(new WatchStats(0, 1, 0, 0));
     }
 
@@ -282,10 +265,8 @@ class WatchDispatcherTest {
     @Test
     void idleWatchesReceivePeriodicProgressNotifications() {
         var client = fixture.client();
-        client.sends(
-                create(
-                        KeyRange.single(Bytes.utf8("a")),
-                        new WatchStreamRequest.Options(true, true, false, false, true)));
+        client.sends(create(
+                KeyRange.single(Bytes.utf8("a")), new WatchStreamRequest.Options(true, true, false, false, true)));
         client.sends(WatchFixture.watch("a", 0));
         fixture.put("b", "1");
         fixture.time.advance(WatchFixture.INTERVAL.minusMillis(1));
@@ -326,8 +307,7 @@ class WatchDispatcherTest {
         return new WatchStreamRequest.Create(KeyRange.single(Bytes.utf8("a")), 0, id, all());
     }
 
-    private static WatchStreamRequest.Create create(
-            KeyRange range, WatchStreamRequest.Options options) {
+    private static WatchStreamRequest.Create create(KeyRange range, WatchStreamRequest.Options options) {
         return new WatchStreamRequest.Create(range, 0, 0, options);
     }
 
@@ -337,7 +317,7 @@ class WatchDispatcherTest {
 
     private static String previous(List<WatchStreamResponse> responses, long id) {
         for (var answer : responses) {
-            if (answer instanceof WatchStreamResponse.Events(var of, var batch, _) && of == id) {
+            if (answer instanceof WatchStreamResponse.Events(var of, var batch, var _) && of == id) {
                 var previous = batch.events().getFirst().previous();
                 return previous == null ? "none" : previous.value().utf8();
             }

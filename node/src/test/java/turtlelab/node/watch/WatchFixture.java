@@ -67,18 +67,14 @@ final class WatchFixture {
         List<String> events(long id) {
             var events = new ArrayList<String>();
             for (var response : received) {
-                if (response instanceof WatchStreamResponse.Events(var of, var batch, _)
-                        && of == id) {
+                if (response instanceof WatchStreamResponse.Events(var of, var batch, var _) && of == id) {
                     batch.events()
-                            .forEach(
-                                    event ->
-                                            events.add(
-                                                    (event.isDeletion() ? "DELETE " : "PUT ")
-                                                            + event.kv().key().utf8()
-                                                            + "="
-                                                            + event.kv().value().utf8()
-                                                            + "@"
-                                                            + event.kv().modRevision()));
+                            .forEach(event -> events.add((event.isDeletion() ? "DELETE " : "PUT ")
+                                    + event.kv().key().utf8()
+                                    + "="
+                                    + event.kv().value().utf8()
+                                    + "@"
+                                    + event.kv().modRevision()));
                 }
             }
             return events;

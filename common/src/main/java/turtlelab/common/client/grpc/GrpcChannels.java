@@ -28,8 +28,7 @@ import turtlelab.common.tls.Tls;
 /** The factory of all gRPC channels to members. Retries and timeouts are up to the caller. */
 public final class GrpcChannels {
     /** Held, because the JDK forgets the level of a logger that nobody holds. */
-    private static final List<Logger> LIBRARIES =
-            List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
+    private static final List<Logger> LIBRARIES = List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
     static {
         LIBRARIES.forEach(it -> it.setLevel(Level.SEVERE));
@@ -48,17 +47,13 @@ public final class GrpcChannels {
 
     /** Starts a channel to {@code host:port}, a URL or a Unix socket. */
     public static NettyChannelBuilder to(String endpoint, ClientCredentials client) {
-        boolean secure =
-                SocketUrl.parse(endpoint)
-                        .map(SocketUrl::secure)
-                        .orElse(Tls.isHttps(client.url(endpoint)));
-        var credentials =
-                secure
-                        ? TlsChannelCredentials.newBuilder()
-                                .keyManager(client.tls().keyManagers())
-                                .trustManager(client.tls().trustManager())
-                                .build()
-                        : InsecureChannelCredentials.create();
+        boolean secure = SocketUrl.parse(endpoint).map(SocketUrl::secure).orElse(Tls.isHttps(client.url(endpoint)));
+        var credentials = secure
+                ? TlsChannelCredentials.newBuilder()
+                        .keyManager(client.tls().keyManagers())
+                        .trustManager(client.tls().trustManager())
+                        .build()
+                : InsecureChannelCredentials.create();
         return SocketUrl.parse(endpoint)
                 .map(url -> UnixGrpcChannels.to(url, credentials))
                 .orElseGet(() -> tcpChannel(address(endpoint), credentials))
@@ -66,8 +61,7 @@ public final class GrpcChannels {
     }
 
     /** gRPC rejects an address whose name has an underscore, but accepts it as an authority. */
-    private static NettyChannelBuilder tcpChannel(
-            InetSocketAddress address, ChannelCredentials credentials) {
+    private static NettyChannelBuilder tcpChannel(InetSocketAddress address, ChannelCredentials credentials) {
         var host = address.getHostString();
         if (!host.contains("_")) {
             return NettyChannelBuilder.forAddress(address, credentials);
@@ -75,8 +69,7 @@ public final class GrpcChannels {
         if (address.isUnresolved()) {
             throw Status.UNAVAILABLE.withCause(new UnknownHostException(host)).asRuntimeException();
         }
-        var numeric =
-                new InetSocketAddress(address.getAddress().getHostAddress(), address.getPort());
+        var numeric = new InetSocketAddress(address.getAddress().getHostAddress(), address.getPort());
         return NettyChannelBuilder.forAddress(numeric, credentials).overrideAuthority(host);
     }
 

@@ -18,8 +18,7 @@ import turtlelab.common.client.Login;
 
 /** An interceptor that attaches the user's token and renews it when rejected. Thread-safe. */
 public final class LoginInterceptor implements ClientInterceptor {
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Login login;
 
@@ -28,23 +27,18 @@ public final class LoginInterceptor implements ClientInterceptor {
     }
 
     /** Makes a call as the user of these credentials, if they have one. */
-    public static <T> T callAs(
-            ClientCredentials credentials, Channel channel, Function<Channel, T> call) {
+    public static <T> T callAs(ClientCredentials credentials, Channel channel, Function<Channel, T> call) {
         var login = credentials.login();
-        return login.isPresent()
-                ? new LoginInterceptor(login.get()).call(channel, call)
-                : call.apply(channel);
+        return login.isPresent() ? new LoginInterceptor(login.get()).call(channel, call) : call.apply(channel);
     }
 
     /** Logs in; returns the token. */
     public String renew(Channel channel) {
-        var request =
-                AuthenticateRequest.newBuilder()
-                        .setName(login.user())
-                        .setPassword(login.password());
+        var request = AuthenticateRequest.newBuilder().setName(login.user()).setPassword(login.password());
         try {
-            login.setToken(
-                    AuthGrpc.newBlockingStub(channel).authenticate(request.build()).getToken());
+            login.setToken(AuthGrpc.newBlockingStub(channel)
+                    .authenticate(request.build())
+                    .getToken());
         } catch (StatusRuntimeException e) {
             if (!Login.AUTH_DISABLED.equals(e.getStatus().getDescription())) {
                 throw e;
@@ -69,18 +63,13 @@ public final class LoginInterceptor implements ClientInterceptor {
     }
 
     @Override
-    public <Q, A> ClientCall<Q, A> interceptCall(
-            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+    public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         // A watch is rejected in a response, not by a status, so it starts with a fresh token.
-        var current =
-                WatchGrpc.SERVICE_NAME.equals(method.getServiceName())
-                        ? renew(next)
-                        : login.token();
+        var current = WatchGrpc.SERVICE_NAME.equals(method.getServiceName()) ? renew(next) : login.token();
         var headers = new Metadata();
         if (!current.isEmpty()) {
             headers.put(TOKEN, current);
         }
-        return MetadataUtils.newAttachHeadersInterceptor(headers)
-                .interceptCall(method, options, next);
+        return MetadataUtils.newAttachHeadersInterceptor(headers).interceptCall(method, options, next);
     }
 }

@@ -14,9 +14,8 @@ import turtlelab.common.base.SocketUrl;
 final class UnixGrpcChannels {
 
     /** Shared by all channels for the life of the process. */
-    private static final EventLoopGroup LOOP =
-            new MultiThreadIoEventLoopGroup(
-                    1, new DefaultThreadFactory("unix-socket", true), NioIoHandler.newFactory());
+    private static final EventLoopGroup LOOP = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("unix-socket", true), NioIoHandler.newFactory());
 
     private UnixGrpcChannels() {}
 

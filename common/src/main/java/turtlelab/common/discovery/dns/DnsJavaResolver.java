@@ -46,13 +46,11 @@ public final class DnsJavaResolver implements Dns {
      * @param from the source address; empty for any
      * @param timeout for each attempt
      */
-    public static DnsJavaResolver at(
-            InetSocketAddress server, Optional<String> from, Duration timeout) {
+    public static DnsJavaResolver at(InetSocketAddress server, Optional<String> from, Duration timeout) {
         var resolver = new SimpleResolver(server);
         resolver.setTimeout(timeout);
         from.ifPresent(address -> resolver.setLocalAddress(new InetSocketAddress(address, 0)));
-        return new DnsJavaResolver(
-                resolver, " on " + server.getAddress().getHostAddress() + ":" + server.getPort());
+        return new DnsJavaResolver(resolver, " on " + server.getAddress().getHostAddress() + ":" + server.getPort());
     }
 
     /**
@@ -182,13 +180,10 @@ public final class DnsJavaResolver implements Dns {
         return switch (lookup.getResult()) {
             case Lookup.SUCCESSFUL -> List.of(records);
             case Lookup.HOST_NOT_FOUND, Lookup.TYPE_NOT_FOUND ->
-                    throw new DnsLookupException(
-                            "lookup %s%s: no such host".formatted(name, serverSuffix), true);
+                throw new DnsLookupException("lookup %s%s: no such host".formatted(name, serverSuffix), true);
             default ->
-                    throw new DnsLookupException(
-                            "lookup %s%s: %s"
-                                    .formatted(name, serverSuffix, lookup.getErrorString()),
-                            false);
+                throw new DnsLookupException(
+                        "lookup %s%s: %s".formatted(name, serverSuffix, lookup.getErrorString()), false);
         };
     }
 }

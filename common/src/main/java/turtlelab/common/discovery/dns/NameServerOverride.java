@@ -21,10 +21,7 @@ public final class NameServerOverride extends InetAddressResolverProvider {
 
     /** Makes this process query {@code host:port} first. */
     public static void use(String hostPort) {
-        server =
-                Optional.of(
-                        DnsJavaResolver.at(
-                                DnsJavaResolver.server(hostPort), Optional.empty(), TIMEOUT));
+        server = Optional.of(DnsJavaResolver.at(DnsJavaResolver.server(hostPort), Optional.empty(), TIMEOUT));
     }
 
     /**
@@ -53,8 +50,7 @@ public final class NameServerOverride extends InetAddressResolverProvider {
 
     private record FallbackResolver(InetAddressResolver system) implements InetAddressResolver {
         @Override
-        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
-                throws UnknownHostException {
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
             var own = server.map(dns -> addresses(dns, host)).orElse(List.of());
             return own.isEmpty() ? system.lookupByName(host, policy) : own.stream();
         }

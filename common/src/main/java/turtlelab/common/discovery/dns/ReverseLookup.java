@@ -29,10 +29,8 @@ public final class ReverseLookup {
         try {
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
                     .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+", -1)))
-                    .filter(
-                            fields ->
-                                    DnsJavaResolver.canonical(fields.getFirst())
-                                            .equals(address.getHostAddress()))
+                    .filter(fields ->
+                            DnsJavaResolver.canonical(fields.getFirst()).equals(address.getHostAddress()))
                     .flatMap(fields -> fields.stream().skip(1));
         } catch (IOException _) { // a machine need not have a hosts file
             return Stream.empty();

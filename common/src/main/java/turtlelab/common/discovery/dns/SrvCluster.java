@@ -66,9 +66,7 @@ public final class SrvCluster {
             var missing = secure.isPresent() && plain.isPresent();
             throw new DnsLookupException(
                     "error querying DNS SRV records for _%s %s"
-                            .formatted(
-                                    query.service("etcd-server-ssl"),
-                                    String.join("; ", search.failures)),
+                            .formatted(query.service("etcd-server-ssl"), String.join("; ", search.failures)),
                     missing);
         }
         return new Result(search.entries, search.targets, search.problems);
@@ -112,10 +110,8 @@ public final class SrvCluster {
             }
             var ownUrl = own.get(address.get());
             if (ownUrl != null && !ownUrl.startsWith(scheme + "://")) {
-                problem(
-                        ("bootstrap at %s://%s from DNS for %s has scheme mismatch with expected"
-                                        + " peer %s")
-                                .formatted(scheme, target.hostPort(), service, ownUrl));
+                problem(("bootstrap at %s://%s from DNS for %s has scheme mismatch with expected" + " peer %s")
+                        .formatted(scheme, target.hostPort(), service, ownUrl));
                 return;
             }
             var name = ownUrl == null ? String.valueOf(number++) : query.name();
@@ -144,8 +140,6 @@ public final class SrvCluster {
                 .formatted(
                         String.join(", ", result.targets()),
                         String.join(", ", query.peerUrls()),
-                        result.problems().isEmpty()
-                                ? ""
-                                : " (" + String.join("; ", result.problems()) + ")");
+                        result.problems().isEmpty() ? "" : " (" + String.join("; ", result.problems()) + ")");
     }
 }

@@ -26,8 +26,7 @@ public final class SrvEndpoints {
      * @param withPlain whether to include {@code http} URLs
      * @throws DnsLookupException with both reasons if there are none
      */
-    public List<String> find(String domain, String suffix, boolean withPlain)
-            throws DnsLookupException {
+    public List<String> find(String domain, String suffix, boolean withPlain) throws DnsLookupException {
         var tail = suffix.isEmpty() ? "" : "-" + suffix;
         var urls = new ArrayList<String>();
         var failures = new ArrayList<String>();
@@ -41,12 +40,7 @@ public final class SrvEndpoints {
         return urls;
     }
 
-    private void collect(
-            String scheme,
-            String service,
-            String domain,
-            List<String> urls,
-            List<String> failures) {
+    private void collect(String scheme, String service, String domain, List<String> urls, List<String> failures) {
         try {
             for (var target : ordered(dns.targets(service, domain))) {
                 urls.add(scheme + "://" + target.hostPort());
@@ -57,8 +51,9 @@ public final class SrvEndpoints {
     }
 
     List<SrvTarget> ordered(List<SrvTarget> targets) {
-        var byPriority =
-                targets.stream().collect(Collectors.groupingBy(SrvTarget::priority)).entrySet();
+        var byPriority = targets.stream()
+                .collect(Collectors.groupingBy(SrvTarget::priority))
+                .entrySet();
         return byPriority.stream()
                 .sorted(java.util.Map.Entry.comparingByKey())
                 .flatMap(entry -> weightedShuffle(entry.getValue()).stream())
@@ -76,7 +71,9 @@ public final class SrvEndpoints {
             var sum = left.stream().mapToInt(SrvTarget::weight).sum();
             int mark = random.nextInt(sum + 1);
             int at = 0;
-            for (int run = left.getFirst().weight(); run < mark; run += left.get(at).weight()) {
+            for (int run = left.getFirst().weight();
+                    run < mark;
+                    run += left.get(at).weight()) {
                 at++;
             }
             drawn.add(left.remove(at));

@@ -30,7 +30,9 @@ public record AutoClusterState(
     private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
 
     public AutoClusterState {
-        volunteers = volunteers.stream().sorted(Comparator.comparing(Volunteer::name)).toList();
+        volunteers = volunteers.stream()
+                .sorted(Comparator.comparing(Volunteer::name))
+                .toList();
         nominated = Map.copyOf(nominated);
     }
 
@@ -41,10 +43,7 @@ public record AutoClusterState(
      * @param flaps the number of recent failures per host
      */
     public record HostFlags(
-            Set<String> revoked,
-            Set<String> starting,
-            Set<String> penalised,
-            Map<String, Integer> flaps) {
+            Set<String> revoked, Set<String> starting, Set<String> penalised, Map<String, Integer> flaps) {
         public HostFlags {
             revoked = Set.copyOf(revoked);
             starting = Set.copyOf(starting);
@@ -71,8 +70,7 @@ public record AutoClusterState(
             }
         }
         var nominated = new HashMap<String, List<String>>();
-        values(stored, AutoClusterKeys.NOMINATED)
-                .forEach((host, urls) -> nominated.put(host, urls(urls)));
+        values(stored, AutoClusterKeys.NOMINATED).forEach((host, urls) -> nominated.put(host, urls(urls)));
         return new AutoClusterState(
                 volunteers,
                 nominated,

@@ -14,10 +14,8 @@ import turtlelab.common.base.Json;
  * @param wanted the target size at that time
  * @param guard the quorum guard's calculation; empty if it was not consulted
  */
-public record DecisionLogEntry(
-        long number, long term, String did, String why, int members, int wanted, String guard) {
-    static DecisionLogEntry of(
-            long number, long term, ReconcileInput input, ReconcileDecision decision) {
+public record DecisionLogEntry(long number, long term, String did, String why, int members, int wanted, String guard) {
+    static DecisionLogEntry of(long number, long term, ReconcileInput input, ReconcileDecision decision) {
         return new DecisionLogEntry(
                 number,
                 term,
@@ -34,29 +32,21 @@ public record DecisionLogEntry(
      */
     public static String encodeCurrent(long term, ReconcileDecision decision) {
         return Json.write(
-                new DecisionLogEntry(
-                        0,
-                        term,
-                        describe(decision.step()),
-                        decision.why(),
-                        0,
-                        0,
-                        decision.calculation()));
+                new DecisionLogEntry(0, term, describe(decision.step()), decision.why(), 0, 0, decision.calculation()));
     }
 
     /** Parses a stored entry; empty if it is invalid. */
     public static Optional<DecisionLogEntry> read(String json) {
         JsonNode tree = Json.read(json);
         return tree.path("did").isTextual()
-                ? Optional.of(
-                        new DecisionLogEntry(
-                                tree.path("number").asLong(),
-                                tree.path("term").asLong(),
-                                tree.path("did").asText(),
-                                tree.path("why").asText(),
-                                tree.path("members").asInt(),
-                                tree.path("wanted").asInt(),
-                                tree.path("guard").asText()))
+                ? Optional.of(new DecisionLogEntry(
+                        tree.path("number").asLong(),
+                        tree.path("term").asLong(),
+                        tree.path("did").asText(),
+                        tree.path("why").asText(),
+                        tree.path("members").asInt(),
+                        tree.path("wanted").asInt(),
+                        tree.path("guard").asText()))
                 : Optional.empty();
     }
 
@@ -71,12 +61,12 @@ public record DecisionLogEntry(
             case ReconcileStep.Promote(var _, var host) -> "promote " + host;
             case ReconcileStep.TransferLeader(var _, var host) -> "hand over to " + host;
             case ReconcileStep.Remove(var _, var host, var cause) ->
-                    switch (cause) {
-                        case NOT_STARTED -> "withdraw " + host;
-                        case DEAD -> "remove dead " + host;
-                        case LEFT -> "let go " + host;
-                        case SURPLUS -> "un-nominate " + host;
-                    };
+                switch (cause) {
+                    case NOT_STARTED -> "withdraw " + host;
+                    case DEAD -> "remove dead " + host;
+                    case LEFT -> "let go " + host;
+                    case SURPLUS -> "un-nominate " + host;
+                };
         };
     }
 }

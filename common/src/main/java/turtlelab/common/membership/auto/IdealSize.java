@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
  * @param error the error in a newer, invalid key
  * @param asRead the keys' revisions, so that an older size never overwrites a newer one
  */
-public record IdealSize(
-        int wanted, String key, Optional<String> error, List<PlanAction.Unchanged> asRead) {
+public record IdealSize(int wanted, String key, Optional<String> error, List<PlanAction.Unchanged> asRead) {
     /** mgmt's default. */
     public static final int DEFAULT = 5;
 
@@ -29,11 +28,10 @@ public record IdealSize(
 
     /** Determines the size from the keys of automatic clustering. */
     public static IdealSize among(List<StoredKey> stored) {
-        var newestFirst =
-                stored.stream()
-                        .filter(it -> KEYS.contains(it.key()))
-                        .sorted(Comparator.comparingLong(StoredKey::modified).reversed())
-                        .toList();
+        var newestFirst = stored.stream()
+                .filter(it -> KEYS.contains(it.key()))
+                .sorted(Comparator.comparingLong(StoredKey::modified).reversed())
+                .toList();
         var asRead = KEYS.stream().sorted().map(key -> asRead(key, newestFirst)).toList();
         var error = Optional.<String>empty();
         for (var entry : newestFirst) {
@@ -50,11 +48,10 @@ public record IdealSize(
     }
 
     private static PlanAction.Unchanged asRead(String key, List<StoredKey> stored) {
-        var modified =
-                stored.stream()
-                        .filter(it -> it.key().equals(key))
-                        .mapToLong(StoredKey::modified)
-                        .findFirst();
+        var modified = stored.stream()
+                .filter(it -> it.key().equals(key))
+                .mapToLong(StoredKey::modified)
+                .findFirst();
         return new PlanAction.Unchanged(key, modified.orElse(0));
     }
 
@@ -62,17 +59,12 @@ public record IdealSize(
     public static Optional<String> validationError(String text) {
         var number = text.strip();
         if (!NUMBER.matcher(number).matches()) {
-            return Optional.of(
-                    "\"%s\" is not a number of members: use 1 to %d"
-                            .formatted(
-                                    number.length() > 40 ? number.substring(0, 40) : number,
-                                    MAX_SIZE));
+            return Optional.of("\"%s\" is not a number of members: use 1 to %d"
+                    .formatted(number.length() > 40 ? number.substring(0, 40) : number, MAX_SIZE));
         }
         var size = Long.parseLong(number);
         if (size == 0) {
-            return Optional.of(
-                    "0 members would end the cluster: use 1 to %d, or stop the hosts"
-                            .formatted(MAX_SIZE));
+            return Optional.of("0 members would end the cluster: use 1 to %d, or stop the hosts".formatted(MAX_SIZE));
         }
         return size < 0 || size > MAX_SIZE
                 ? Optional.of("%d members are not possible: use 1 to %d".formatted(size, MAX_SIZE))
@@ -87,12 +79,10 @@ public record IdealSize(
     /** The same warning for any size. */
     public static Optional<String> hint(int size) {
         if (size == 2) {
-            return Optional.of(
-                    "2 members are worse than 1: the failure of either stops the cluster; use 3");
+            return Optional.of("2 members are worse than 1: the failure of either stops the cluster; use 3");
         }
         return size % 2 == 0
-                ? Optional.of(
-                        "%d members survive no more failures than %d".formatted(size, size - 1))
+                ? Optional.of("%d members survive no more failures than %d".formatted(size, size - 1))
                 : Optional.empty();
     }
 

@@ -39,32 +39,31 @@ public enum MemberChooser {
 
     /** The names for messages. */
     public static String labels() {
-        return String.join(", ", List.of(values()).stream().map(MemberChooser::label).toList());
+        return String.join(
+                ", ", List.of(values()).stream().map(MemberChooser::label).toList());
     }
 
     /** The volunteer to add next, given the current members. */
-    Optional<Volunteer> next(
-            List<Volunteer> free, List<Volunteer> members, AutoClusterState state) {
+    Optional<Volunteer> next(List<Volunteer> free, List<Volunteer> members, AutoClusterState state) {
         return free.stream().min(order(members, state));
     }
 
     /** The member to remove next. */
-    Optional<Volunteer> last(
-            List<Volunteer> leaving, List<Volunteer> members, AutoClusterState state) {
+    Optional<Volunteer> last(List<Volunteer> leaving, List<Volunteer> members, AutoClusterState state) {
         return leaving.stream().max(order(members, state));
     }
 
     private Comparator<Volunteer> order(List<Volunteer> members, AutoClusterState state) {
         var oldest = Comparator.comparingLong(Volunteer::since).thenComparing(Volunteer::name);
-        ToLongFunction<Volunteer> zoneSize =
-                it -> members.stream().filter(other -> other.zone().equals(it.zone())).count();
+        ToLongFunction<Volunteer> zoneSize = it ->
+                members.stream().filter(other -> other.zone().equals(it.zone())).count();
         return switch (this) {
             case ALPHABETICAL -> Comparator.comparing(Volunteer::name);
             case OLDEST -> oldest;
             case ZONE_SPREAD -> Comparator.comparingLong(zoneSize).thenComparing(oldest);
             case FEWEST_FLAPS ->
-                    Comparator.<Volunteer>comparingInt(it -> state.flags().flapsOf(it.name()))
-                            .thenComparing(oldest);
+                Comparator.<Volunteer>comparingInt(it -> state.flags().flapsOf(it.name()))
+                        .thenComparing(oldest);
         };
     }
 }

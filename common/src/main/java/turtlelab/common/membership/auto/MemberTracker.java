@@ -42,9 +42,9 @@ public final class MemberTracker {
             boolean caughtUp) {}
 
     /** Records an observation and returns the reconciler's input. */
-    public ReconcileInput observe(
-            AutoClusterState state, List<Observation> observations, long nanos) {
-        var members = observations.stream().map(observed -> member(observed, nanos)).toList();
+    public ReconcileInput observe(AutoClusterState state, List<Observation> observations, long nanos) {
+        var members =
+                observations.stream().map(observed -> member(observed, nanos)).toList();
         lastActive.keySet().retainAll(observations.stream().map(Observation::id).toList());
         var current = new Fingerprint(state, members);
         if (!current.equals(last)) {
@@ -74,8 +74,7 @@ public final class MemberTracker {
     }
 
     /** The state that must stay equal for the cluster to count as stable. */
-    private record Fingerprint(
-            int wanted, List<Volunteer> volunteers, List<ObservedMember> members) {
+    private record Fingerprint(int wanted, List<Volunteer> volunteers, List<ObservedMember> members) {
         Fingerprint(AutoClusterState state, List<ObservedMember> members) {
             this(
                     state.size().wanted(),
@@ -85,12 +84,7 @@ public final class MemberTracker {
 
         private static ObservedMember withoutProgress(ObservedMember member) {
             return new ObservedMember(
-                    member.id(),
-                    member.peerUrls(),
-                    member.role(),
-                    member.started(),
-                    member.health(),
-                    false);
+                    member.id(), member.peerUrls(), member.role(), member.started(), member.health(), false);
         }
     }
 }

@@ -11,12 +11,7 @@ import turtlelab.common.client.ProbedHealth;
  * @param caughtUp whether a learner has enough of the log to be promoted
  */
 public record ObservedMember(
-        long id,
-        List<String> peerUrls,
-        Role role,
-        boolean started,
-        ProbedHealth.State health,
-        boolean caughtUp) {
+        long id, List<String> peerUrls, Role role, boolean started, ProbedHealth.State health, boolean caughtUp) {
     public ObservedMember {
         peerUrls = peerUrls.stream().sorted().toList();
     }

@@ -16,12 +16,11 @@ import turtlelab.common.quorum.Voters;
  *     a very recent failure may not have been detected yet
  */
 public record ReconcileInput(
-        AutoClusterState state,
-        List<ObservedMember> members,
-        Duration stableFor,
-        ReconcilePolicy policy) {
+        AutoClusterState state, List<ObservedMember> members, Duration stableFor, ReconcilePolicy policy) {
     public ReconcileInput {
-        members = members.stream().sorted(Comparator.comparingLong(ObservedMember::id)).toList();
+        members = members.stream()
+                .sorted(Comparator.comparingLong(ObservedMember::id))
+                .toList();
     }
 
     /** The voter counts for the quorum guard. */

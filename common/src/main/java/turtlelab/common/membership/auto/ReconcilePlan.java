@@ -33,32 +33,28 @@ public final class ReconcilePlan {
         return switch (decision.step()) {
             case ReconcileStep.Settled _, ReconcileStep.Hold _ -> List.of();
             case ReconcileStep.AcceptSize(var size) ->
-                    List.of(
-                            new PlanAction.Write(
-                                    List.of(
-                                            new KeyOp.Put(AutoClusterKeys.SIZE, "" + size),
-                                            entry()),
-                                    input.state().size().asRead()));
+                List.of(new PlanAction.Write(
+                        List.of(new KeyOp.Put(AutoClusterKeys.SIZE, "" + size), entry()),
+                        input.state().size().asRead()));
             case ReconcileStep.Forget(var host) ->
-                    List.of(write(new KeyOp.Delete(AutoClusterKeys.NOMINATED + host), entry()));
+                List.of(write(new KeyOp.Delete(AutoClusterKeys.NOMINATED + host), entry()));
             case ReconcileStep.Nominate(var volunteer) ->
-                    List.of(
-                            write(
-                                    new KeyOp.Put(
-                                            AutoClusterKeys.NOMINATED + volunteer.name(),
-                                            String.join(",", volunteer.peerUrls())),
-                                    new KeyOp.PutWithTtl(
-                                            AutoClusterKeys.START + volunteer.name(),
-                                            "" + term,
-                                            input.policy().startTimeout())),
-                            new PlanAction.Change(decision.step()),
-                            write(entry()));
+                List.of(
+                        write(
+                                new KeyOp.Put(
+                                        AutoClusterKeys.NOMINATED + volunteer.name(),
+                                        String.join(",", volunteer.peerUrls())),
+                                new KeyOp.PutWithTtl(
+                                        AutoClusterKeys.START + volunteer.name(),
+                                        "" + term,
+                                        input.policy().startTimeout())),
+                        new PlanAction.Change(decision.step()),
+                        write(entry()));
             case ReconcileStep.Promote(var _, var host) ->
-                    List.of(
-                            new PlanAction.Change(decision.step()),
-                            write(new KeyOp.Delete(AutoClusterKeys.START + host), entry()));
-            case ReconcileStep.TransferLeader(var to, var _) ->
-                    List.of(write(entry()), new PlanAction.Transfer(to));
+                List.of(
+                        new PlanAction.Change(decision.step()),
+                        write(new KeyOp.Delete(AutoClusterKeys.START + host), entry()));
+            case ReconcileStep.TransferLeader(var to, var _) -> List.of(write(entry()), new PlanAction.Transfer(to));
             case ReconcileStep.Remove remove -> removal(remove);
         };
     }
@@ -68,24 +64,17 @@ public final class ReconcilePlan {
         var actions = new ArrayList<PlanAction>();
         if (remove.cause().isFailure()) {
             var flaps = input.state().flags().flapsOf(remove.host()) + 1;
-            actions.add(
-                    write(
-                            new KeyOp.PutWithTtl(
-                                    AutoClusterKeys.PENALTY + remove.host(),
-                                    "" + flaps,
-                                    ReconcilePolicy.penalty(flaps)),
-                            new KeyOp.PutWithTtl(
-                                    AutoClusterKeys.FLAPS + remove.host(),
-                                    "" + flaps,
-                                    ReconcilePolicy.FLAP_TTL)));
+            actions.add(write(
+                    new KeyOp.PutWithTtl(
+                            AutoClusterKeys.PENALTY + remove.host(), "" + flaps, ReconcilePolicy.penalty(flaps)),
+                    new KeyOp.PutWithTtl(AutoClusterKeys.FLAPS + remove.host(), "" + flaps, ReconcilePolicy.FLAP_TTL)));
         }
         actions.add(new PlanAction.Change(remove));
-        actions.add(
-                write(
-                        new KeyOp.Delete(AutoClusterKeys.NOMINATED + remove.host()),
-                        new KeyOp.Delete(AutoClusterKeys.START + remove.host()),
-                        entry(),
-                        deleteOldEntry()));
+        actions.add(write(
+                new KeyOp.Delete(AutoClusterKeys.NOMINATED + remove.host()),
+                new KeyOp.Delete(AutoClusterKeys.START + remove.host()),
+                entry(),
+                deleteOldEntry()));
         return actions;
     }
 
@@ -94,14 +83,12 @@ public final class ReconcilePlan {
         var entry = key(input.state().lastEntry() + 1);
         var writesEntry = List.of(ops).stream().anyMatch(op -> op.key().equals(entry));
         return new PlanAction.Write(
-                List.of(ops),
-                writesEntry ? List.of(new PlanAction.Unchanged(entry, 0)) : List.of());
+                List.of(ops), writesEntry ? List.of(new PlanAction.Unchanged(entry, 0)) : List.of());
     }
 
     private KeyOp entry() {
         var number = input.state().lastEntry() + 1;
-        return new KeyOp.Put(
-                key(number), Json.write(DecisionLogEntry.of(number, term, input, decision)));
+        return new KeyOp.Put(key(number), Json.write(DecisionLogEntry.of(number, term, input, decision)));
     }
 
     private KeyOp deleteOldEntry() {

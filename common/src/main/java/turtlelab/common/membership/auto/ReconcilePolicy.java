@@ -25,22 +25,20 @@ public record ReconcilePolicy(
     private static final int MAX_DOUBLINGS = 10;
 
     /** The default policy. */
-    public static final ReconcilePolicy DEFAULT =
-            new ReconcilePolicy(
-                    MemberChooser.ALPHABETICAL,
-                    1,
-                    Duration.ofSeconds(2),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(30),
-                    Duration.ofSeconds(10));
+    public static final ReconcilePolicy DEFAULT = new ReconcilePolicy(
+            MemberChooser.ALPHABETICAL,
+            1,
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(10));
 
     /** For how long a failure is remembered. */
     static final Duration FLAP_TTL = Duration.ofHours(1);
 
     /** How long a host with this many recent failures is not nominated: 30 s, 60 s, ... 10 min. */
     public static Duration penalty(int flaps) {
-        var doubled =
-                MIN_PENALTY.multipliedBy(1L << Math.min(Math.max(flaps, 1) - 1, MAX_DOUBLINGS));
+        var doubled = MIN_PENALTY.multipliedBy(1L << Math.min(Math.max(flaps, 1) - 1, MAX_DOUBLINGS));
         return doubled.compareTo(MAX_PENALTY) > 0 ? MAX_PENALTY : doubled;
     }
 }

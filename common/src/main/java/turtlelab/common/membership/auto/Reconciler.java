@@ -37,8 +37,7 @@ public final class Reconciler {
             return ReconcileDecision.hold("no target size is set");
         }
         if (!input.voters().hasQuorum()) {
-            return ReconcileDecision.hold(
-                    input.voters() + ": the quorum is lost, membership cannot change");
+            return ReconcileDecision.hold(input.voters() + ": the quorum is lost, membership cannot change");
         }
         return acceptSize()
                 .or(this::finish)
@@ -51,10 +50,8 @@ public final class Reconciler {
     private Optional<ReconcileDecision> acceptSize() {
         var size = input.state().size();
         return size.isPending()
-                ? Optional.of(
-                        ReconcileDecision.of(
-                                new ReconcileStep.AcceptSize(size.wanted()),
-                                "%s says %d".formatted(size.key(), size.wanted())))
+                ? Optional.of(ReconcileDecision.of(
+                        new ReconcileStep.AcceptSize(size.wanted()), "%s says %d".formatted(size.key(), size.wanted())))
                 : Optional.empty();
     }
 
@@ -69,9 +66,8 @@ public final class Reconciler {
     private ReconcileDecision finish(ObservedMember member) {
         var host = input.nominee(member).orElse(null);
         if (host == null) {
-            return ReconcileDecision.hold(
-                    "%s was added manually and is a learner or is unstarted: promote or remove it"
-                            .formatted(input.displayName(member)));
+            return ReconcileDecision.hold("%s was added manually and is a learner or is unstarted: promote or remove it"
+                    .formatted(input.displayName(member)));
         }
         if (input.volunteer(member).isEmpty()) {
             return withdraw(member, host, "%s has deregistered");
@@ -92,10 +88,7 @@ public final class Reconciler {
         var left = input.state().flags().revoked().contains(host);
         var step = new Remove(member, host, left ? Cause.LEFT : Cause.NOT_STARTED);
         return member.voter()
-                ? guarded(
-                        step,
-                        why.formatted(host),
-                        QuorumGuard.remove(input.voters(), member.alive()))
+                ? guarded(step, why.formatted(host), QuorumGuard.remove(input.voters(), member.alive()))
                 : ReconcileDecision.of(step, why.formatted(host));
     }
 
@@ -104,38 +97,31 @@ public final class Reconciler {
                 .filter(host -> input.member(host).isEmpty())
                 .filter(host -> !input.state().flags().starting().contains(host))
                 .min(Comparator.naturalOrder())
-                .map(
-                        host ->
-                                ReconcileDecision.of(
-                                        new ReconcileStep.Forget(host),
-                                        host + " is nominated but not a member"));
+                .map(host ->
+                        ReconcileDecision.of(new ReconcileStep.Forget(host), host + " is nominated but not a member"));
     }
 
     /** Removes dead members first, since they endanger the quorum most; then leaving ones. */
     private Optional<ReconcileDecision> removeDeparted() {
-        var departed =
-                input.members().stream()
-                        .filter(member -> input.nominee(member).isPresent())
-                        .filter(member -> input.volunteer(member).isEmpty())
-                        .sorted(Comparator.comparing(member -> !member.dead()))
-                        .toList();
-        return departed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(removeDeparted(departed.getFirst()));
+        var departed = input.members().stream()
+                .filter(member -> input.nominee(member).isPresent())
+                .filter(member -> input.volunteer(member).isEmpty())
+                .sorted(Comparator.comparing(member -> !member.dead()))
+                .toList();
+        return departed.isEmpty() ? Optional.empty() : Optional.of(removeDeparted(departed.getFirst()));
     }
 
     private ReconcileDecision removeDeparted(ObservedMember member) {
         var host = input.nominee(member).orElseThrow();
         return switch (member.health()) {
             case DEAD ->
-                    guarded(
-                            new Remove(member, host, Cause.DEAD),
-                            "%s has deregistered and is unresponsive".formatted(host),
-                            QuorumGuard.remove(input.voters(), false));
+                guarded(
+                        new Remove(member, host, Cause.DEAD),
+                        "%s has deregistered and is unresponsive".formatted(host),
+                        QuorumGuard.remove(input.voters(), false));
             case UNKNOWN ->
-                    ReconcileDecision.hold(
-                            "%s has deregistered and is unresponsive: dead after %d s"
-                                    .formatted(host, input.policy().deadAfter().toSeconds()));
+                ReconcileDecision.hold("%s has deregistered and is unresponsive: dead after %d s"
+                        .formatted(host, input.policy().deadAfter().toSeconds()));
             case ALIVE -> leave(member, host);
         };
     }
@@ -152,10 +138,7 @@ public final class Reconciler {
         var step = new Remove(member, host, Cause.LEFT);
         return member.leads() && verdict.allowed()
                 ? successor(member)
-                        .map(
-                                successor ->
-                                        ReconcileDecision.of(
-                                                transferTo(successor), why + " and is the leader"))
+                        .map(successor -> ReconcileDecision.of(transferTo(successor), why + " and is the leader"))
                         .orElseGet(() -> ReconcileDecision.hold(why + ", but has no successor"))
                 : guarded(step, why, verdict);
     }
@@ -168,10 +151,9 @@ public final class Reconciler {
     private Optional<ObservedMember> successor(ObservedMember leader) {
         return input.members().stream()
                 .filter(member -> member.voter() && member.alive() && member.id() != leader.id())
-                .max(
-                        Comparator.<ObservedMember, Boolean>comparing(
-                                        member -> input.volunteer(member).isPresent())
-                                .thenComparing(input::displayName, Comparator.reverseOrder()));
+                .max(Comparator.<ObservedMember, Boolean>comparing(
+                                member -> input.volunteer(member).isPresent())
+                        .thenComparing(input::displayName, Comparator.reverseOrder()));
     }
 
     private Optional<ReconcileDecision> resize() {
@@ -183,40 +165,32 @@ public final class Reconciler {
                     .next(input.candidates(), input.votingHosts(), input.state())
                     .map(this::grow);
         }
-        return members > Math.max(wanted, input.policy().minMembers())
-                ? Optional.of(shrink())
-                : Optional.empty();
+        return members > Math.max(wanted, input.policy().minMembers()) ? Optional.of(shrink()) : Optional.empty();
     }
 
     private ReconcileDecision grow(Volunteer next) {
         return guarded(
                 new ReconcileStep.Nominate(next),
                 "%d of %d members; %s is next"
-                        .formatted(
-                                input.voters().count(), input.state().size().wanted(), next.name()),
+                        .formatted(input.voters().count(), input.state().size().wanted(), next.name()),
                 QuorumGuard.addLearner(input.voters(), input.learners()));
     }
 
     private ReconcileDecision shrink() {
-        var why =
-                "%d members, %d wanted"
-                        .formatted(input.voters().count(), input.state().size().wanted());
+        var why = "%d members, %d wanted"
+                .formatted(input.voters().count(), input.state().size().wanted());
         if (input.stableFor().compareTo(input.policy().shrinkDelay()) < 0) {
-            return ReconcileDecision.hold(
-                    "%s; waiting until nothing has changed for %d s"
-                            .formatted(why, input.policy().shrinkDelay().toSeconds()));
+            return ReconcileDecision.hold("%s; waiting until nothing has changed for %d s"
+                    .formatted(why, input.policy().shrinkDelay().toSeconds()));
         }
         if (input.voters().down() > 0) {
-            return ReconcileDecision.hold(
-                    why + "; no healthy member is removed while another is down");
+            return ReconcileDecision.hold(why + "; no healthy member is removed while another is down");
         }
         return surplus()
-                .map(
-                        victim ->
-                                guarded(
-                                        remove(victim),
-                                        why + "; " + victim.name() + " is removed",
-                                        QuorumGuard.remove(input.voters(), true)))
+                .map(victim -> guarded(
+                        remove(victim),
+                        why + "; " + victim.name() + " is removed",
+                        QuorumGuard.remove(input.voters(), true)))
                 .orElseGet(() -> ReconcileDecision.hold(why + "; the others were added manually"));
     }
 
@@ -226,28 +200,19 @@ public final class Reconciler {
 
     private Optional<Volunteer> surplus() {
         var voting = input.votingHosts();
-        List<Volunteer> removable =
-                voting.stream()
-                        .filter(
-                                it ->
-                                        input.member(it)
-                                                .filter(member -> !member.leads())
-                                                .isPresent())
-                        .filter(it -> input.member(it).flatMap(input::nominee).isPresent())
-                        .toList();
+        List<Volunteer> removable = voting.stream()
+                .filter(it -> input.member(it).filter(member -> !member.leads()).isPresent())
+                .filter(it -> input.member(it).flatMap(input::nominee).isPresent())
+                .toList();
         return input.policy().chooser().last(removable, voting, input.state());
     }
 
-    private static ReconcileDecision guarded(
-            ReconcileStep step, String why, QuorumVerdict verdict) {
+    private static ReconcileDecision guarded(ReconcileStep step, String why, QuorumVerdict verdict) {
         return switch (verdict) {
-            case QuorumVerdict.Allowed(var calculation, var _) ->
-                    new ReconcileDecision(step, why, calculation);
+            case QuorumVerdict.Allowed(var calculation, var _) -> new ReconcileDecision(step, why, calculation);
             case QuorumVerdict.Refused(var calculation, var fix) ->
-                    new ReconcileDecision(
-                            new ReconcileStep.Hold(),
-                            why + ", but the quorum guard refuses: " + fix,
-                            calculation);
+                new ReconcileDecision(
+                        new ReconcileStep.Hold(), why + ", but the quorum guard refuses: " + fix, calculation);
         };
     }
 
@@ -265,9 +230,8 @@ public final class Reconciler {
                         penalised.isEmpty()
                                 ? ""
                                 : " (in backoff: %s)"
-                                        .formatted(
-                                                String.join(
-                                                        ", ",
-                                                        penalised.stream().sorted().toList())));
+                                        .formatted(String.join(
+                                                ", ",
+                                                penalised.stream().sorted().toList())));
     }
 }

@@ -28,36 +28,26 @@ final class FailureDetector {
     }
 
     /** Returns the suspects that are confirmed dead, in order. */
-    List<RemoteMember> confirm(List<RemoteMember> suspects, MembershipStatus status)
-            throws InterruptedException {
+    List<RemoteMember> confirm(List<RemoteMember> suspects, MembershipStatus status) throws InterruptedException {
         var left = suspects;
         var begin = clock.nanos();
         for (int round = 1; !left.isEmpty(); round++) {
             var now = left;
             var health = probe.check(now);
-            left =
-                    now.stream()
-                            .filter(member -> health.get(now.indexOf(member)).dead())
-                            .filter(member -> !seenByOthers(member, status))
-                            .toList();
+            left = now.stream()
+                    .filter(member -> health.get(now.indexOf(member)).dead())
+                    .filter(member -> !seenByOthers(member, status))
+                    .toList();
             now.stream()
                     .filter(member -> !health.get(now.indexOf(member)).dead())
-                    .forEach(
-                            member ->
-                                    journal.note(member.displayName() + " is not dead after all"));
+                    .forEach(member -> journal.note(member.displayName() + " is not dead after all"));
             if (round >= PROBES && clock.since(begin).compareTo(deadAfter) >= 0) {
                 break;
             }
             clock.pause(deadAfter.dividedBy(PROBES - 1));
         }
-        left.forEach(
-                member ->
-                        journal.note(
-                                "%s is dead: no response to %d probes over %.1f s"
-                                        .formatted(
-                                                member.displayName(),
-                                                PROBES,
-                                                deadAfter.toMillis() / 1000.0)));
+        left.forEach(member -> journal.note("%s is dead: no response to %d probes over %.1f s"
+                .formatted(member.displayName(), PROBES, deadAfter.toMillis() / 1000.0)));
         return left;
     }
 
@@ -66,13 +56,10 @@ final class FailureDetector {
             if (!probed.health().alive()) {
                 continue;
             }
-            var others =
-                    new GatewayCluster(probe.config().at(probed.member().clientUrls()))
-                            .activePeers();
+            var others = new GatewayCluster(probe.config().at(probed.member().clientUrls())).activePeers();
             if (others.getOrDefault(suspect.id(), false)) {
-                journal.note(
-                        "%s does not answer us, but %s is connected to it: not dead"
-                                .formatted(suspect.displayName(), probed.member().displayName()));
+                journal.note("%s does not answer us, but %s is connected to it: not dead"
+                        .formatted(suspect.displayName(), probed.member().displayName()));
                 return true;
             }
         }

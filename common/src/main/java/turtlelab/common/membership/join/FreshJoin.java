@@ -45,12 +45,7 @@ final class FreshJoin {
     /** The members that a dry run would have removed. */
     private final Set<Long> dryRunRemoved = new HashSet<>();
 
-    FreshJoin(
-            GatewayCluster cluster,
-            MemberSource source,
-            JoinRequest request,
-            Clock clock,
-            JoinJournal journal) {
+    FreshJoin(GatewayCluster cluster, MemberSource source, JoinRequest request, Clock clock, JoinJournal journal) {
         this.cluster = cluster;
         this.source = source;
         this.request = request;
@@ -80,12 +75,9 @@ final class FreshJoin {
                     || request.options().dryRun()) {
                 return joinLocked(maxMembers);
             }
-            var lock =
-                    JoinLock.acquire(
-                            cluster, request.node().name(), lockTimeouts(), clock, journal);
+            var lock = JoinLock.acquire(cluster, request.node().name(), lockTimeouts(), clock, journal);
             if (lock.isEmpty()) {
-                return new Refused(
-                        Kind.RACE, "another node has been joining for a while: try again");
+                return new Refused(Kind.RACE, "another node has been joining for a while: try again");
             }
             try (var _ = lock.get()) {
                 return joinLocked(maxMembers);
@@ -112,8 +104,7 @@ final class FreshJoin {
         if (request.options().strategy() == JoinStrategy.PREPARE) {
             throw new AbortException(
                     Kind.USAGE,
-                    ("no member entry is prepared for %s: run `etcdctl member add %s"
-                                    + " --peer-urls=%s` first")
+                    ("no member entry is prepared for %s: run `etcdctl member add %s" + " --peer-urls=%s` first")
                             .formatted(
                                     String.join(",", request.node().peerUrls()),
                                     request.node().name(),
@@ -138,17 +129,15 @@ final class FreshJoin {
     }
 
     private MembershipStatus probeAll() throws IOException, GatewayException, InterruptedException {
-        var status =
-                MembershipStatus.of(cluster, Joiner.probe(request, clock)).without(dryRunRemoved);
+        var status = MembershipStatus.of(cluster, Joiner.probe(request, clock)).without(dryRunRemoved);
         for (var probed : status.members()) {
-            journal.note(
-                    "member %s%s: %s, %s (%d ms)"
-                            .formatted(
-                                    probed.member().displayName(),
-                                    probed.member().learner() ? " (learner)" : "",
-                                    probed.health().state(),
-                                    probed.health().reason(),
-                                    probed.health().took().toMillis()));
+            journal.note("member %s%s: %s, %s (%d ms)"
+                    .formatted(
+                            probed.member().displayName(),
+                            probed.member().learner() ? " (learner)" : "",
+                            probed.health().state(),
+                            probed.health().reason(),
+                            probed.health().took().toMillis()));
         }
         return status;
     }
@@ -178,8 +167,7 @@ final class FreshJoin {
      * This node's stale entry, by URL or name. It must be dead, and the strategy must allow
      * removal.
      */
-    private Optional<RemoteMember> staleEntry(MembershipStatus status)
-            throws InterruptedException, AbortException {
+    private Optional<RemoteMember> staleEntry(MembershipStatus status) throws InterruptedException, AbortException {
         var node = request.node();
         for (var probed : status.members()) {
             var member = probed.member();
@@ -207,8 +195,7 @@ final class FreshJoin {
             if (!sameUrl && detector().confirm(List.of(member), status).isEmpty()) {
                 throw new AbortException(
                         Kind.USAGE,
-                        "the member %s may still be running: choose another name"
-                                .formatted(member.displayName()));
+                        "the member %s may still be running: choose another name".formatted(member.displayName()));
             }
             journal.note("%s is this node's stale entry".formatted(member.displayName()));
             return Optional.of(member);
@@ -261,8 +248,7 @@ final class FreshJoin {
     private void remove(RemoteMember member, MembershipStatus status)
             throws IOException, GatewayException, InterruptedException, AbortException {
         if (!member.learner()) {
-            requireSafe(
-                    QuorumGuard.remove(status.voters(), false), "removing " + member.displayName());
+            requireSafe(QuorumGuard.remove(status.voters(), false), "removing " + member.displayName());
         }
         if (request.options().dryRun()) {
             journal.note("would remove the dead member %s".formatted(member.displayName()));
@@ -274,8 +260,7 @@ final class FreshJoin {
         try {
             source.unregister(member.hex());
         } catch (IOException e) {
-            journal.warn(
-                    "%s still lists it: %s".formatted(source.description(), IoErrors.describe(e)));
+            journal.warn("%s still lists it: %s".formatted(source.description(), IoErrors.describe(e)));
         } catch (RegistryException e) {
             journal.warn("%s still lists it: %s".formatted(source.description(), e.getMessage()));
         }
@@ -285,8 +270,7 @@ final class FreshJoin {
         var members = status.members().size();
         if (members >= maxMembers) {
             throw new AbortException(
-                    Kind.FULL,
-                    "cluster is already full with %d members".formatted(members) + FULL_HINT);
+                    Kind.FULL, "cluster is already full with %d members".formatted(members) + FULL_HINT);
         }
         var voters = status.voters();
         requireSafe(
@@ -306,14 +290,12 @@ final class FreshJoin {
                 journal.note("guard: %s is NOT safe. %s".formatted(what, calculation));
                 throw new AbortException(
                         Kind.GUARD,
-                        "%s would put the quorum at risk. %s Instead: %s"
-                                .formatted(what, calculation, fix));
+                        "%s would put the quorum at risk. %s Instead: %s".formatted(what, calculation, fix));
             }
         }
     }
 
-    private JoinResult add()
-            throws IOException, GatewayException, InterruptedException, AbortException {
+    private JoinResult add() throws IOException, GatewayException, InterruptedException, AbortException {
         var node = request.node();
         var learner = request.options().learner();
         if (request.options().dryRun()) {
@@ -323,24 +305,20 @@ final class FreshJoin {
             return joined(Stream.concat(others, Stream.of(self)).toList(), self);
         }
         var added = retry(changes -> changes.add(node.peerUrls(), learner));
-        journal.note(
-                "added as %s %s".formatted(learner ? "learner" : "voter", added.member().hex()));
+        journal.note("added as %s %s"
+                .formatted(learner ? "learner" : "voter", added.member().hex()));
         try {
             source.register(added.member().hex(), node.entry());
         } catch (IOException e) {
-            journal.warn(
-                    "%s does not list it: %s"
-                            .formatted(source.description(), IoErrors.describe(e)));
+            journal.warn("%s does not list it: %s".formatted(source.description(), IoErrors.describe(e)));
         } catch (RegistryException e) {
             journal.warn("%s does not list it: %s".formatted(source.description(), e.getMessage()));
         }
-        return joined(
-                added.members().isEmpty() ? cluster.members() : added.members(), added.member());
+        return joined(added.members().isEmpty() ? cluster.members() : added.members(), added.member());
     }
 
     private interface Change<T> {
-        T apply(MembershipChanger changes)
-                throws IOException, GatewayException, InterruptedException;
+        T apply(MembershipChanger changes) throws IOException, GatewayException, InterruptedException;
     }
 
     private <T> T retry(Change<T> change) throws IOException, InterruptedException, AbortException {
@@ -363,9 +341,6 @@ final class FreshJoin {
 
     private JoinResult joined(List<RemoteMember> members, RemoteMember self) {
         return new JoinResult.Join(
-                self.id(),
-                self.peerUrls(),
-                Joiner.initialCluster(members, self.id(), request.node()),
-                self.learner());
+                self.id(), self.peerUrls(), Joiner.initialCluster(members, self.id(), request.node()), self.learner());
     }
 }

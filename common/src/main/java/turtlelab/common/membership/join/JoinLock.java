@@ -34,11 +34,7 @@ final class JoinLock implements AutoCloseable {
 
     /** Acquires the lock; empty on timeout. */
     static Optional<JoinLock> acquire(
-            GatewayCluster cluster,
-            String name,
-            Timeouts timeouts,
-            Clock clock,
-            JoinJournal journal)
+            GatewayCluster cluster, String name, Timeouts timeouts, Clock clock, JoinJournal journal)
             throws IOException, GatewayException, InterruptedException {
         var keys = new RemoteKeySpace(cluster);
         var retries = RetryLoop.ofTransientErrors(clock);
@@ -64,8 +60,7 @@ final class JoinLock implements AutoCloseable {
                 var left = seen.modified();
                 var stolen = retries.retry(_ -> keys.putIfAt(KEY, left, own));
                 if (stolen.isPresent()) {
-                    journal.warn(
-                            "the join of %s was abandoned: taken over".formatted(joiner(seen)));
+                    journal.warn("the join of %s was abandoned: taken over".formatted(joiner(seen)));
                     return Optional.of(new JoinLock(keys, journal, stolen.get()));
                 }
             }
@@ -86,9 +81,7 @@ final class JoinLock implements AutoCloseable {
         try {
             keys.deleteIfAt(KEY, revision);
         } catch (IOException | GatewayException e) {
-            journal.warn(
-                    "the lock %s stays until another node takes it over: %s"
-                            .formatted(KEY, e.getMessage()));
+            journal.warn("the lock %s stays until another node takes it over: %s".formatted(KEY, e.getMessage()));
         }
     }
 }

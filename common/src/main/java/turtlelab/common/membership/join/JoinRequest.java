@@ -13,8 +13,7 @@ import turtlelab.common.client.ClientCredentials;
  * @param options how it joins
  * @param limits size limits and timeouts
  */
-public record JoinRequest(
-        LocalNode node, Options options, Limits limits, ClientCredentials credentials) {
+public record JoinRequest(LocalNode node, Options options, Limits limits, ClientCredentials credentials) {
     /** Use the size stored at the discovery URL. */
     public static final int SIZE_FROM_DISCOVERY = -1;
 
@@ -32,14 +31,14 @@ public record JoinRequest(
      * @param storedId the member ID in its data directory, if any
      * @param fresh whether it has no data
      */
-    public record LocalNode(
-            String name, List<String> peerUrls, boolean fresh, Optional<Long> storedId) {
+    public record LocalNode(String name, List<String> peerUrls, boolean fresh, Optional<Long> storedId) {
         public LocalNode {
             peerUrls = peerUrls.stream().sorted().toList();
         }
 
         String entry() {
-            return String.join(",", peerUrls.stream().map(url -> name + "=" + url).toList());
+            return String.join(
+                    ",", peerUrls.stream().map(url -> name + "=" + url).toList());
         }
     }
 
@@ -60,6 +59,5 @@ public record JoinRequest(
      * @param deadAfter how long a member must be unresponsive to count as dead
      * @param probeTimeout the timeout of each probe
      */
-    public record Limits(
-            int clusterSize, int clientPort, Duration deadAfter, Duration probeTimeout) {}
+    public record Limits(int clusterSize, int clientPort, Duration deadAfter, Duration probeTimeout) {}
 }

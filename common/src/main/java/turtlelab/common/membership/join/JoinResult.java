@@ -16,8 +16,7 @@ public sealed interface JoinResult {
      * @param initialCluster all members, including the new one
      * @param learner whether it is a learner
      */
-    record Join(long id, List<String> peerUrls, String initialCluster, boolean learner)
-            implements JoinResult {}
+    record Join(long id, List<String> peerUrls, String initialCluster, boolean learner) implements JoinResult {}
 
     /** The node must not start; the cluster is no worse off than before. */
     record Refused(Kind kind, String reason) implements JoinResult {}

@@ -50,11 +50,7 @@ public final class Joiner {
     }
 
     private JoinResult decide()
-            throws IOException,
-                    RegistryException,
-                    DnsLookupException,
-                    GatewayException,
-                    InterruptedException {
+            throws IOException, RegistryException, DnsLookupException, GatewayException, InterruptedException {
         var size = sizeOfSource();
         var listed = source.list(journal);
         journal.note(source.summary(listed.size()) + ofSize(size));
@@ -77,8 +73,7 @@ public final class Joiner {
     }
 
     /** Scans again while some member can be expected to respond soon. */
-    private MemberLocator.Scan locate(List<Listed> listed, OptionalInt size)
-            throws InterruptedException {
+    private MemberLocator.Scan locate(List<Listed> listed, OptionalInt size) throws InterruptedException {
         var locator = new MemberLocator(request, journal);
         var scan = locator.scan(listed);
         var begin = clock.nanos();
@@ -136,9 +131,7 @@ public final class Joiner {
     }
 
     private static JoinResult unavailable(String why) {
-        return new Refused(
-                Kind.DOWN,
-                "Cluster cannot commit changes (%s). A new node cannot join now.".formatted(why));
+        return new Refused(Kind.DOWN, "Cluster cannot commit changes (%s). A new node cannot join now.".formatted(why));
     }
 
     private OptionalInt sizeOfSource() throws IOException, RegistryException {
@@ -175,16 +168,13 @@ public final class Joiner {
         };
     }
 
-    private String describe(
-            BootstrapPhase phase, List<Listed> listed, OptionalInt size, MemberLocator.Scan scan) {
+    private String describe(BootstrapPhase phase, List<Listed> listed, OptionalInt size, MemberLocator.Scan scan) {
         var active = scan.active().size();
         return switch (phase) {
             case FOUNDING ->
-                    "new: %d listed%s, %d of them active: bootstrap the cluster with the others"
-                            .formatted(listed.size(), ofSize(size), active);
-            case EXISTING ->
-                    "existing: %d listed%s, %d of them active"
-                            .formatted(listed.size(), ofSize(size), active);
+                "new: %d listed%s, %d of them active: bootstrap the cluster with the others"
+                        .formatted(listed.size(), ofSize(size), active);
+            case EXISTING -> "existing: %d listed%s, %d of them active".formatted(listed.size(), ofSize(size), active);
         };
     }
 
@@ -197,26 +187,16 @@ public final class Joiner {
                 .formatted(
                         source.description(),
                         scan.clusters().size(),
-                        scan.clusters().stream()
-                                .map(Long::toHexString)
-                                .collect(Collectors.joining(", ")));
+                        scan.clusters().stream().map(Long::toHexString).collect(Collectors.joining(", ")));
     }
 
     /** Formats all members as an initial cluster, with the joining node under its own name. */
-    static String initialCluster(
-            List<RemoteMember> members, long self, JoinRequest.LocalNode node) {
+    static String initialCluster(List<RemoteMember> members, long self, JoinRequest.LocalNode node) {
         return members.stream()
-                .map(
-                        member ->
-                                member.id() == self
-                                        ? new RemoteMember(
-                                                        self,
-                                                        node.name(),
-                                                        member.peerUrls(),
-                                                        List.of(),
-                                                        member.learner())
-                                                .entry(node.name())
-                                        : member.entry(member.hex()))
+                .map(member -> member.id() == self
+                        ? new RemoteMember(self, node.name(), member.peerUrls(), List.of(), member.learner())
+                                .entry(node.name())
+                        : member.entry(member.hex()))
                 .collect(Collectors.joining(","));
     }
 

@@ -28,12 +28,11 @@ public final class LearnerPromotion {
 
     /** Creates one for a node that has just joined, from its initial cluster. */
     public static LearnerPromotion of(JoinResult.Join joined, ClientConfig config, Clock clock) {
-        var urls =
-                Arrays.stream(joined.initialCluster().split(",", -1))
-                        .map(entry -> entry.substring(entry.indexOf('=') + 1))
-                        .flatMap(peer -> config.peerPort(peer).clientUrls().stream())
-                        .distinct()
-                        .toList();
+        var urls = Arrays.stream(joined.initialCluster().split(",", -1))
+                .map(entry -> entry.substring(entry.indexOf('=') + 1))
+                .flatMap(peer -> config.peerPort(peer).clientUrls().stream())
+                .distinct()
+                .toList();
         return new LearnerPromotion(new GatewayCluster(config.at(urls)), clock);
     }
 

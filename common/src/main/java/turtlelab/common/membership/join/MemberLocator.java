@@ -54,19 +54,14 @@ final class MemberLocator {
      * The URLs that timed out, the peer URLs that responded, and the client URLs that those
      * returned.
      */
-    private record Responses(
-            Set<String> silent,
-            Set<String> members,
-            Set<String> published,
-            Set<String> rejections) {}
+    private record Responses(Set<String> silent, Set<String> members, Set<String> published, Set<String> rejections) {}
 
     Scan scan(List<Listed> listed) throws InterruptedException {
-        var responses =
-                new Responses(
-                        ConcurrentHashMap.newKeySet(),
-                        ConcurrentHashMap.newKeySet(),
-                        ConcurrentHashMap.newKeySet(),
-                        ConcurrentHashMap.newKeySet());
+        var responses = new Responses(
+                ConcurrentHashMap.newKeySet(),
+                ConcurrentHashMap.newKeySet(),
+                ConcurrentHashMap.newKeySet(),
+                ConcurrentHashMap.newKeySet());
         var urls = new LinkedHashSet<String>();
         for (var found : InParallel.map(listed, member -> clientUrls(member, responses))) {
             urls.addAll(found);
@@ -125,19 +120,16 @@ final class MemberLocator {
     /** The peer URL's scheme says nothing about the client port. */
     private String atClientPort(String peerUrl) {
         return request.credentials()
-                .url(
-                        UrlAuthority.of(URI.create(peerUrl)).host()
-                                + ":"
-                                + request.limits().clientPort());
+                .url(UrlAuthority.of(URI.create(peerUrl)).host()
+                        + ":"
+                        + request.limits().clientPort());
     }
 
     private Optional<NodeStatus> query(String url, Responses responses) {
         try {
             var status = new GatewayCluster(request.client().at(List.of(url))).status();
-            journal.note(
-                    "probe %s: member %x of cluster %x, leader %x"
-                            .formatted(
-                                    url, status.memberId(), status.clusterId(), status.leader()));
+            journal.note("probe %s: member %x of cluster %x, leader %x"
+                    .formatted(url, status.memberId(), status.clusterId(), status.leader()));
             return Optional.of(status);
         } catch (IOException e) {
             journal.note("probe %s: %s".formatted(url, IoErrors.describe(e)));

@@ -12,8 +12,7 @@ public interface MemberSource {
     String description();
 
     /** All listed members; malformed entries are skipped with a warning. */
-    List<Listed> list(JoinJournal journal)
-            throws IOException, RegistryException, DnsLookupException;
+    List<Listed> list(JoinJournal journal) throws IOException, RegistryException, DnsLookupException;
 
     /** A message that summarizes a listing of this size. */
     default String summary(int listed) {

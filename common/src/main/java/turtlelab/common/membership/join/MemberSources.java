@@ -69,10 +69,7 @@ public final class MemberSources {
 
         @Override
         public OptionalInt size() throws IOException, RegistryException {
-            var text =
-                    registry.size()
-                            .orElseThrow(
-                                    () -> new RegistryException("discovery: size key not found"));
+            var text = registry.size().orElseThrow(() -> new RegistryException("discovery: size key not found"));
             if (!text.matches("[0-9]{1,4}") || Integer.parseInt(text) == 0) {
                 throw new RegistryException("discovery: size key is bad (\"" + text + "\")");
             }

@@ -18,12 +18,7 @@ import turtlelab.common.membership.join.JoinResult.Refused;
  * The restart of a node that has data. It may still be a member, have been removed, or have a new
  * address, which is then updated in the cluster and the member source.
  */
-record Rejoin(
-        GatewayCluster cluster,
-        MemberSource source,
-        JoinRequest request,
-        Clock clock,
-        JoinJournal journal) {
+record Rejoin(GatewayCluster cluster, MemberSource source, JoinRequest request, Clock clock, JoinJournal journal) {
 
     JoinResult rejoin() throws IOException, GatewayException, InterruptedException {
         var node = request.node();
@@ -48,54 +43,48 @@ record Rejoin(
         return joined(members, member);
     }
 
-    private static Optional<RemoteMember> find(
-            List<RemoteMember> members, JoinRequest.LocalNode node) {
+    private static Optional<RemoteMember> find(List<RemoteMember> members, JoinRequest.LocalNode node) {
         if (node.storedId().isPresent()) {
-            return members.stream().filter(it -> it.id() == node.storedId().get()).findFirst();
+            return members.stream()
+                    .filter(it -> it.id() == node.storedId().get())
+                    .findFirst();
         }
         return members.stream()
                 .filter(it -> it.peerUrls().equals(node.peerUrls()))
                 .findFirst()
-                .or(() -> members.stream().filter(it -> it.name().equals(node.name())).findFirst());
+                .or(() -> members.stream()
+                        .filter(it -> it.name().equals(node.name()))
+                        .findFirst());
     }
 
     /** Updates the member's peer URLs; its ID stays that of the data directory. */
-    private JoinResult move(RemoteMember member)
-            throws IOException, GatewayException, InterruptedException {
+    private JoinResult move(RemoteMember member) throws IOException, GatewayException, InterruptedException {
         var urls = request.node().peerUrls();
         boolean dry = request.options().dryRun();
-        journal.note(
-                "%s has moved from %s to %s: %s its entry"
-                        .formatted(
-                                member.displayName(),
-                                String.join(",", member.peerUrls()),
-                                String.join(",", urls),
-                                dry ? "would update" : "updating"));
+        journal.note("%s has moved from %s to %s: %s its entry"
+                .formatted(
+                        member.displayName(),
+                        String.join(",", member.peerUrls()),
+                        String.join(",", urls),
+                        dry ? "would update" : "updating"));
         if (dry) {
             var moved = moved(member, urls);
             var others = cluster.members().stream().map(it -> it.equals(member) ? moved : it);
             return joined(others.toList(), moved);
         }
-        var members =
-                new MembershipChanger(cluster, RetryLoop.ofTransientErrors(clock))
-                        .update(member.id(), urls);
+        var members = new MembershipChanger(cluster, RetryLoop.ofTransientErrors(clock)).update(member.id(), urls);
         try {
             source.register(member.hex(), request.node().entry());
         } catch (IOException e) {
-            journal.warn(
-                    "%s still has the old URLs: %s"
-                            .formatted(source.description(), IoErrors.describe(e)));
+            journal.warn("%s still has the old URLs: %s".formatted(source.description(), IoErrors.describe(e)));
         } catch (RegistryException e) {
-            journal.warn(
-                    "%s still has the old URLs: %s"
-                            .formatted(source.description(), e.getMessage()));
+            journal.warn("%s still has the old URLs: %s".formatted(source.description(), e.getMessage()));
         }
         return joined(members.isEmpty() ? cluster.members() : members, member);
     }
 
     private static RemoteMember moved(RemoteMember member, List<String> urls) {
-        return new RemoteMember(
-                member.id(), member.name(), urls, member.clientUrls(), member.learner());
+        return new RemoteMember(member.id(), member.name(), urls, member.clientUrls(), member.learner());
     }
 
     private JoinResult joined(List<RemoteMember> members, RemoteMember member) {

@@ -13,22 +13,23 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 
 class NameServerOverrideIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** Uses a child JVM with a hosts file, since Java fixes its cache policy once per process. */
     @Test
     void aNameThatAppearsOrMovesIsSeenAtOnce() throws Exception {
         var launcher = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process =
-                new ProcessBuilder(
-                                launcher,
-                                "-Djdk.net.hosts.file=" + folder.resolve("hosts"),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                ResolvingProgram.class.getName())
-                        .start();
+        var process = new ProcessBuilder(
+                        launcher,
+                        "-Djdk.net.hosts.file=" + folder.resolve("hosts"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ResolvingProgram.class.getName())
+                .start();
         try {
-            assertThat(process.waitFor(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TestTimeouts.seconds(60), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(process.inputReader(UTF_8).lines())
                     .containsExactly("lookup a.test: no such host", "[127.0.0.2]", "[127.0.0.3]");
         } finally {

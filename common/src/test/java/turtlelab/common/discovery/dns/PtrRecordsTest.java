@@ -28,25 +28,17 @@ class PtrRecordsTest {
         var names = List.of("a.pond.test", "a.lake.test");
         try (var server = new DatagramSocket(0, loopback)) {
             server.setSoTimeout((int) TIMEOUT.toMillis());
-            var dns =
-                    DnsJavaResolver.at(
-                            new InetSocketAddress(loopback, server.getLocalPort()),
-                            Optional.empty(),
-                            TIMEOUT);
-            var found =
-                    CompletableFuture.supplyAsync(
-                            () -> dns.names(loopback), Thread.ofVirtual().name("lookup")::start);
+            var dns = DnsJavaResolver.at(
+                    new InetSocketAddress(loopback, server.getLocalPort()), Optional.empty(), TIMEOUT);
+            var found = CompletableFuture.supplyAsync(
+                    () -> dns.names(loopback), Thread.ofVirtual().name("lookup")::start);
             var packet = new DatagramPacket(new byte[512], 512);
             server.receive(packet);
             var reply = new Message(packet.getData());
             reply.getHeader().setFlag(Flags.QR);
             for (var name : names) {
                 reply.addRecord(
-                        new PTRRecord(
-                                reply.getQuestion().getName(),
-                                DClass.IN,
-                                60,
-                                Name.fromString(name, Name.root)),
+                        new PTRRecord(reply.getQuestion().getName(), DClass.IN, 60, Name.fromString(name, Name.root)),
                         Section.ANSWER);
             }
             packet.setData(reply.toWire());

@@ -30,15 +30,13 @@ class SrvClusterTest {
         zone.put("etcd-server-ssl", targets("n1", "n2"));
         zone.put("etcd-server", targets("n3", "n4"));
         assertThat(lookup("", "http://n3:2380").initialCluster())
-                .isEqualTo(
-                        "0=https://n1:2380,1=https://n2:2380,me=http://n3:2380,2=http://n4:2380");
+                .isEqualTo("0=https://n1:2380,1=https://n2:2380,me=http://n3:2380,2=http://n4:2380");
     }
 
     @Test
     void aNameOfTheClusterIsPartOfTheService() throws DnsLookupException {
         zone.put("etcd-server-blue", targets("n1"));
-        assertThat(lookup("blue", "http://n1:2380").initialCluster())
-                .isEqualTo("me=http://n1:2380");
+        assertThat(lookup("blue", "http://n1:2380").initialCluster()).isEqualTo("me=http://n1:2380");
     }
 
     /** It is the resolved address that decides, not the name. */
@@ -55,9 +53,8 @@ class SrvClusterTest {
         var result = lookup("", "https://n1:2380");
         assertThat(result.initialCluster()).isEqualTo("0=http://n2:2380");
         assertThat(result.problems())
-                .containsExactly(
-                        "bootstrap at http://n1:2380 from DNS for etcd-server has scheme mismatch"
-                                + " with expected peer https://n1:2380");
+                .containsExactly("bootstrap at http://n1:2380 from DNS for etcd-server has scheme mismatch"
+                        + " with expected peer https://n1:2380");
     }
 
     @Test
@@ -66,8 +63,7 @@ class SrvClusterTest {
         var result = lookup("", "http://n1:2380");
         assertThat(result.initialCluster()).isEqualTo("me=http://n1:2380");
         assertThat(result.targets()).containsExactly("n1:2380", "nowhere:2380");
-        assertThat(result.problems())
-                .containsExactly("cannot resolve nowhere:2380, which etcd-server names");
+        assertThat(result.problems()).containsExactly("cannot resolve nowhere:2380, which etcd-server names");
     }
 
     @Test
@@ -75,8 +71,7 @@ class SrvClusterTest {
         assertThatThrownBy(() -> lookup("", "http://n1:2380"))
                 .isInstanceOf(DnsLookupException.class)
                 .hasMessage(
-                        "error querying DNS SRV records for _etcd-server-ssl no etcd-server-ssl; no"
-                                + " etcd-server");
+                        "error querying DNS SRV records for _etcd-server-ssl no etcd-server-ssl; no" + " etcd-server");
     }
 
     private record Zone(Map<String, List<SrvTarget>> services) implements Dns {

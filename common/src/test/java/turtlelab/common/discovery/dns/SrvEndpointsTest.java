@@ -23,8 +23,7 @@ class SrvEndpointsTest {
     void secureUrlsComeFirst() throws DnsLookupException {
         zone.put("etcd-client", List.of(target(0, 0, "plain")));
         zone.put("etcd-client-ssl", List.of(target(0, 0, "secure")));
-        assertThat(endpoints.find("lab.test", "", true))
-                .containsExactly("https://secure:2379", "http://plain:2379");
+        assertThat(endpoints.find("lab.test", "", true)).containsExactly("https://secure:2379", "http://plain:2379");
         assertThat(endpoints.find("lab.test", "", false)).containsExactly("https://secure:2379");
     }
 
@@ -44,9 +43,7 @@ class SrvEndpointsTest {
     @Test
     void aLowerPriorityIsAskedFirst() {
         var targets = List.of(target(20, 9, "c"), target(0, 0, "a"), target(10, 5, "b"));
-        assertThat(endpoints.ordered(targets))
-                .extracting(SrvTarget::host)
-                .containsExactly("a", "b", "c");
+        assertThat(endpoints.ordered(targets)).extracting(SrvTarget::host).containsExactly("a", "b", "c");
     }
 
     /** RFC 2782: in proportion to their weights. */
@@ -65,15 +62,16 @@ class SrvEndpointsTest {
 
     @Test
     void everyTargetAppearsOnce() {
-        var targets = IntStream.range(0, 50).mapToObj(i -> target(i % 3, i % 5, "n" + i)).toList();
+        var targets = IntStream.range(0, 50)
+                .mapToObj(i -> target(i % 3, i % 5, "n" + i))
+                .toList();
         assertThat(endpoints.ordered(targets)).containsExactlyInAnyOrderElementsOf(targets);
     }
 
     private double firsts(List<SrvTarget> targets, String host) {
-        var first =
-                IntStream.range(0, DRAWS)
-                        .filter(_ -> endpoints.ordered(targets).getFirst().host().equals(host))
-                        .count();
+        var first = IntStream.range(0, DRAWS)
+                .filter(_ -> endpoints.ordered(targets).getFirst().host().equals(host))
+                .count();
         return (double) first / DRAWS;
     }
 

@@ -14,8 +14,7 @@ class MemberTrackerTest {
     private AutoClusterState clusterState = AutoClusterState.of(List.of());
 
     private static Observation observation(boolean active, boolean caughtUp) {
-        return new Observation(
-                2, List.of("u"), ObservedMember.Role.FOLLOWER, true, active, caughtUp);
+        return new Observation(2, List.of("u"), ObservedMember.Role.FOLLOWER, true, active, caughtUp);
     }
 
     private ReconcileInput at(int seconds, Observation... observations) {
@@ -56,8 +55,7 @@ class MemberTrackerTest {
     @Test
     void stableTimeResetsWhenTheDesiredStateChanges() {
         assertThat(at(5).stableFor()).isEqualTo(Duration.ZERO);
-        clusterState =
-                AutoClusterState.of(List.of(new StoredKey(AutoClusterKeys.SIZE_2016, "3", 1, 1)));
+        clusterState = AutoClusterState.of(List.of(new StoredKey(AutoClusterKeys.SIZE_2016, "3", 1, 1)));
         assertThat(at(8).stableFor()).isEqualTo(Duration.ZERO);
         assertThat(at(9).stableFor()).isEqualTo(Duration.ofSeconds(1));
     }

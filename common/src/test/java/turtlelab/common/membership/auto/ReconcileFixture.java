@@ -45,10 +45,7 @@ final class ReconcileFixture {
     ReconcileFixture members(String... hosts) {
         for (var host : hosts) {
             nominated(host);
-            member(
-                    host,
-                    members.isEmpty() ? ObservedMember.Role.LEADER : ObservedMember.Role.FOLLOWER,
-                    State.ALIVE);
+            member(host, members.isEmpty() ? ObservedMember.Role.LEADER : ObservedMember.Role.FOLLOWER, State.ALIVE);
         }
         return this;
     }
@@ -59,14 +56,13 @@ final class ReconcileFixture {
     }
 
     ReconcileFixture learner(String host, boolean started, boolean caughtUp) {
-        return member(
-                new ObservedMember(
-                        id(host),
-                        List.of(url(host)),
-                        ObservedMember.Role.LEARNER,
-                        started,
-                        started ? State.ALIVE : State.UNKNOWN,
-                        caughtUp));
+        return member(new ObservedMember(
+                id(host),
+                List.of(url(host)),
+                ObservedMember.Role.LEARNER,
+                started,
+                started ? State.ALIVE : State.UNKNOWN,
+                caughtUp));
     }
 
     ReconcileFixture member(String host, ObservedMember.Role kind, State state) {

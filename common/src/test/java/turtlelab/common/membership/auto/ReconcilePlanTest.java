@@ -26,22 +26,20 @@ class ReconcilePlanTest {
         assertThat(ops(calls.getFirst()))
                 .containsExactly(
                         new KeyOp.Put(AutoClusterKeys.NOMINATED + "h2", ReconcileFixture.url("h2")),
-                        new KeyOp.PutWithTtl(
-                                AutoClusterKeys.START + "h2", "7", Duration.ofSeconds(30)));
+                        new KeyOp.PutWithTtl(AutoClusterKeys.START + "h2", "7", Duration.ofSeconds(30)));
         assertThat(calls.get(1)).isInstanceOf(PlanAction.Change.class);
         var entry = (KeyOp.Put) ops(calls.get(2)).getFirst();
         assertThat(entry.key()).isEqualTo("/_lab/auto/log/0000000001");
         assertThat(DecisionLogEntry.read(entry.value()))
-                .contains(
-                        new DecisionLogEntry(
-                                1,
-                                7,
-                                "nominate h2",
-                                "1 of 3 members; h2 is next",
-                                1,
-                                3,
-                                "1 voter needs 1 for a quorum; 1 is healthy. A learner does not"
-                                        + " vote, so the quorum is unchanged."));
+                .contains(new DecisionLogEntry(
+                        1,
+                        7,
+                        "nominate h2",
+                        "1 of 3 members; h2 is next",
+                        1,
+                        3,
+                        "1 voter needs 1 for a quorum; 1 is healthy. A learner does not"
+                                + " vote, so the quorum is unchanged."));
     }
 
     @Test
@@ -50,10 +48,8 @@ class ReconcilePlanTest {
         var calls = plan(builder.offers("h1", "h2").key(AutoClusterKeys.FLAPS + "h3", "2"));
         assertThat(ops(calls.getFirst()))
                 .contains(
-                        new KeyOp.PutWithTtl(
-                                AutoClusterKeys.PENALTY + "h3", "3", Duration.ofMinutes(2)),
-                        new KeyOp.PutWithTtl(
-                                AutoClusterKeys.FLAPS + "h3", "3", Duration.ofHours(1)));
+                        new KeyOp.PutWithTtl(AutoClusterKeys.PENALTY + "h3", "3", Duration.ofMinutes(2)),
+                        new KeyOp.PutWithTtl(AutoClusterKeys.FLAPS + "h3", "3", Duration.ofHours(1)));
         assertThat(calls.get(1)).isInstanceOf(PlanAction.Change.class);
         assertThat(ops(calls.get(2))).contains(new KeyOp.Delete(AutoClusterKeys.NOMINATED + "h3"));
     }
@@ -69,12 +65,11 @@ class ReconcilePlanTest {
     /** Otherwise a stalled leader could overwrite a newer size with an older one. */
     @Test
     void aSizeIsAcceptedOnlyIfNoNewerOneWasRequested() {
-        var builder =
-                new ReconcileFixture()
-                        .size(3)
-                        .key(AutoClusterKeys.SIZE_2016, "5")
-                        .members("h1")
-                        .offers("h1");
+        var builder = new ReconcileFixture()
+                .size(3)
+                .key(AutoClusterKeys.SIZE_2016, "5")
+                .members("h1")
+                .offers("h1");
         var write = (PlanAction.Write) plan(builder).getFirst();
         assertThat(write.ops()).contains(new KeyOp.Put(AutoClusterKeys.SIZE, "5"));
         assertThat(write.conditions())
@@ -107,8 +102,7 @@ class ReconcilePlanTest {
         var builder = new ReconcileFixture().size(2).members("h1", "h2", "h3").offers("h1", "h2");
         builder.key(AutoClusterKeys.LOG + "0000000250", "{}");
         var ops = ops(plan(builder).getLast());
-        assertThat(ops.stream().map(KeyOp::key))
-                .contains("/_lab/auto/log/0000000251", "/_lab/auto/log/0000000050");
+        assertThat(ops.stream().map(KeyOp::key)).contains("/_lab/auto/log/0000000251", "/_lab/auto/log/0000000050");
         assertThat(DecisionLogEntry.read("{}")).isEmpty();
     }
 }

@@ -16,8 +16,7 @@ class ReconcilerTest {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
             assertThat(builder.step()).isEqualTo("nominate h2");
             assertThat(builder.decide().why()).isEqualTo("1 of 3 members; h2 is next");
-            assertThat(builder.decide().calculation())
-                    .contains("A learner does not vote, so the quorum is unchanged.");
+            assertThat(builder.decide().calculation()).contains("A learner does not vote, so the quorum is unchanged.");
         }
 
         /** Raising the size by two adds two: the reconciler is level-triggered. */
@@ -43,15 +42,13 @@ class ReconcilerTest {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
             var decision = builder.key(AutoClusterKeys.PENALTY + "h2", "1").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Settled());
-            assertThat(decision.why())
-                    .isEqualTo("1 of 3 members; no volunteer is free (in backoff: h2)");
+            assertThat(decision.why()).isEqualTo("1 of 3 members; no volunteer is free (in backoff: h2)");
         }
 
         @Test
         void aRevokedVolunteerIsNotNominated() {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
-            assertThat(builder.key(AutoClusterKeys.REVOKED + "h2", "").step())
-                    .isEqualTo("nominate h3");
+            assertThat(builder.key(AutoClusterKeys.REVOKED + "h2", "").step()).isEqualTo("nominate h3");
         }
     }
 
@@ -86,15 +83,14 @@ class ReconcilerTest {
             var decision = builder.nominated("h2").learner("h2", false, false).decide();
             assertThat(DecisionLogEntry.describe(decision.step())).isEqualTo("withdraw h2");
             assertThat(decision.why()).isEqualTo("h2 was nominated but not promoted in time");
-            assertThat(((ReconcileStep.Remove) decision.step()).cause().isFailure()).isTrue();
+            assertThat(((ReconcileStep.Remove) decision.step()).cause().isFailure())
+                    .isTrue();
         }
 
         @Test
         void isWithdrawnAtOnceWhenItsHostIsGone() {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h3");
-            builder.nominated("h2")
-                    .key(AutoClusterKeys.START + "h2", "1")
-                    .learner("h2", true, true);
+            builder.nominated("h2").key(AutoClusterKeys.START + "h2", "1").learner("h2", true, true);
             assertThat(builder.decide().why()).isEqualTo("h2 has deregistered");
             assertThat(builder.step()).isEqualTo("withdraw h2");
         }
@@ -109,12 +105,9 @@ class ReconcilerTest {
 
         @Test
         void isNotPromotedIfThatRisksTheQuorum() {
-            var crowded =
-                    new ReconcileFixture().size(5).members("h1", "h2").silent("h3", State.DEAD);
+            var crowded = new ReconcileFixture().size(5).members("h1", "h2").silent("h3", State.DEAD);
             crowded.silent("h4", State.DEAD).offers("h1", "h2", "h3", "h4", "h5");
-            crowded.nominated("h5")
-                    .key(AutoClusterKeys.START + "h5", "1")
-                    .learner("h5", true, true);
+            crowded.nominated("h5").key(AutoClusterKeys.START + "h5", "1").learner("h5", true, true);
             assertThat(crowded.step()).isEqualTo("hold");
             assertThat(crowded.decide().why()).contains("the quorum is lost");
         }
@@ -124,8 +117,7 @@ class ReconcilerTest {
     class Leaving {
         @Test
         void aDeadMemberWithoutAHostIsRemoved() {
-            var builder =
-                    new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
             var decision = builder.offers("h1", "h2", "h4").decide();
             assertThat(DecisionLogEntry.describe(decision.step())).isEqualTo("remove dead h3");
             assertThat(decision.calculation()).contains("Without a member that is down");
@@ -133,8 +125,7 @@ class ReconcilerTest {
 
         @Test
         void aSilentOneIsWaitedForUntilItCountsAsDead() {
-            var builder =
-                    new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.UNKNOWN);
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.UNKNOWN);
             assertThat(builder.offers("h1", "h2", "h4").decide().why())
                     .isEqualTo("h3 has deregistered and is unresponsive: dead after 10 s");
         }
@@ -142,18 +133,14 @@ class ReconcilerTest {
         /** A process that still volunteers is not gone, whatever its server does. */
         @Test
         void aSilentMemberWhoseHostStillVolunteersStays() {
-            var builder =
-                    new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
             assertThat(builder.offers("h1", "h2", "h3", "h4").step()).isEqualTo("nothing");
         }
 
         @Test
         void aHostThatNoLongerVolunteersIsRemoved() {
             var builder =
-                    new ReconcileFixture()
-                            .size(3)
-                            .members("h1", "h2", "h3")
-                            .offers("h1", "h2", "h4");
+                    new ReconcileFixture().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
             assertThat(builder.step()).isEqualTo("let go h3");
         }
 
@@ -161,10 +148,7 @@ class ReconcilerTest {
         @Test
         void aNewLeaderWaitsBeforeRemoving() {
             var builder =
-                    new ReconcileFixture()
-                            .size(3)
-                            .members("h1", "h2", "h3")
-                            .offers("h1", "h2", "h4");
+                    new ReconcileFixture().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
             assertThat(builder.stableFor(Duration.ofMillis(400)).decide().why())
                     .isEqualTo("h3 has deregistered; waiting to confirm the others are healthy");
         }
@@ -188,18 +172,15 @@ class ReconcilerTest {
         @Test
         void theLastMemberStays() {
             var builder = new ReconcileFixture().size(3).members("h1");
-            assertThat(builder.decide().why())
-                    .isEqualTo("h1 has deregistered, but it is the last member");
+            assertThat(builder.decide().why()).isEqualTo("h1 has deregistered, but it is the last member");
         }
 
         @Test
         void aMemberNeededForQuorumStays() {
-            var builder =
-                    new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
             var decision = builder.offers("h1", "h3").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
-            assertThat(decision.why())
-                    .startsWith("h2 has deregistered, but the quorum guard refuses");
+            assertThat(decision.why()).startsWith("h2 has deregistered, but the quorum guard refuses");
         }
 
         @Test
@@ -241,31 +222,23 @@ class ReconcilerTest {
         @Test
         void noHealthyMemberIsRemovedWhileAnotherIsDown() {
             var builder =
-                    new ReconcileFixture()
-                            .size(3)
-                            .members("h1", "h2", "h3")
-                            .silent("h4", State.DEAD);
+                    new ReconcileFixture().size(3).members("h1", "h2", "h3").silent("h4", State.DEAD);
             builder.offers("h1", "h2", "h3", "h4");
             assertThat(builder.decide().why()).contains("while another is down");
         }
 
         @Test
         void itNeverShrinksBelowTheMinimum() {
-            var policy =
-                    new ReconcilePolicy(
-                            MemberChooser.OLDEST,
-                            3,
-                            Duration.ZERO,
-                            Duration.ZERO,
-                            Duration.ofSeconds(30),
-                            Duration.ofSeconds(10));
+            var policy = new ReconcilePolicy(
+                    MemberChooser.OLDEST,
+                    3,
+                    Duration.ZERO,
+                    Duration.ZERO,
+                    Duration.ofSeconds(30),
+                    Duration.ofSeconds(10));
             var builder =
-                    new ReconcileFixture()
-                            .size(1)
-                            .members("h1", "h2", "h3")
-                            .offers("h1", "h2", "h3");
-            assertThat(builder.policy(policy).decide().why())
-                    .isEqualTo("the minimum size is reached");
+                    new ReconcileFixture().size(1).members("h1", "h2", "h3").offers("h1", "h2", "h3");
+            assertThat(builder.policy(policy).decide().why()).isEqualTo("the minimum size is reached");
         }
     }
 
@@ -280,29 +253,31 @@ class ReconcilerTest {
     /** The first member is about to write the size; until then the default would be a guess. */
     @Test
     void withoutASizeNothingIsDone() {
-        assertThat(new ReconcileFixture().members("h1").offers("h1", "h2").decide().why())
+        assertThat(new ReconcileFixture()
+                        .members("h1")
+                        .offers("h1", "h2")
+                        .decide()
+                        .why())
                 .isEqualTo("no target size is set");
     }
 
     @Test
     void withoutAQuorumNothingIsDone() {
-        var builder =
-                new ReconcileFixture()
-                        .size(3)
-                        .members("h1")
-                        .silent("h2", State.DEAD)
-                        .offers("h1", "h3");
+        var builder = new ReconcileFixture()
+                .size(3)
+                .members("h1")
+                .silent("h2", State.DEAD)
+                .offers("h1", "h3");
         assertThat(builder.decide().why()).contains("the quorum is lost");
     }
 
     @Test
     void aSizeThatWasAskedForIsNotedFirst() {
-        var builder =
-                new ReconcileFixture()
-                        .size(3)
-                        .key(AutoClusterKeys.SIZE_2016, "5")
-                        .members("h1")
-                        .offers("h1");
+        var builder = new ReconcileFixture()
+                .size(3)
+                .key(AutoClusterKeys.SIZE_2016, "5")
+                .members("h1")
+                .offers("h1");
         assertThat(builder.step()).isEqualTo("size 5");
     }
 

@@ -73,9 +73,7 @@ final class FakeHttpCluster implements AutoCloseable {
     /** A started member that serves clients on this port. */
     void start(int number, int clientPort) {
         var client = "http://127.3.%d.%d:%d".formatted(net, number, clientPort);
-        var member =
-                new RemoteMember(
-                        ids++, "n" + number, List.of(peer(number)), List.of(client), false);
+        var member = new RemoteMember(ids++, "n" + number, List.of(peer(number)), List.of(client), false);
         members.put(member.id(), member);
         faces.put(
                 member.id(),
@@ -111,10 +109,7 @@ final class FakeHttpCluster implements AutoCloseable {
         kill(number);
         var peer = old.peerUrls().getFirst().replace("http:", "https:");
         var client = old.clientUrls().getFirst().replace("http:", "https:");
-        members.put(
-                old.id(),
-                new RemoteMember(
-                        old.id(), old.name(), List.of(peer), List.of(client), old.learner()));
+        members.put(old.id(), new RemoteMember(old.id(), old.name(), List.of(peer), List.of(client), old.learner()));
     }
 
     /** Closes one port of a member: 0 the peer port, 1 the client port. */
@@ -127,13 +122,11 @@ final class FakeHttpCluster implements AutoCloseable {
             var address = new InetSocketAddress("127.3.%d.%d".formatted(net, number), port);
             var server = HttpServer.create(address, 0);
             server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-            server.createContext(
-                    "/",
-                    exchange -> {
-                        if (!late.getAsBoolean()) {
-                            handler.handle(exchange);
-                        }
-                    });
+            server.createContext("/", exchange -> {
+                if (!late.getAsBoolean()) {
+                    handler.handle(exchange);
+                }
+            });
             server.start();
             return server;
         } catch (IOException e) {
@@ -144,10 +137,7 @@ final class FakeHttpCluster implements AutoCloseable {
     private synchronized void peerSide(HttpExchange exchange) throws IOException {
         var array = JsonNodeFactory.instance.arrayNode();
         members.values().forEach(it -> array.add(json(published(it), "id", it.id())));
-        respond(
-                exchange,
-                200,
-                exchange.getRequestURI().getPath().equals("/members") ? array.toString() : "");
+        respond(exchange, 200, exchange.getRequestURI().getPath().equals("/members") ? array.toString() : "");
     }
 
     private RemoteMember published(RemoteMember member) {
@@ -156,8 +146,7 @@ final class FakeHttpCluster implements AutoCloseable {
                 : member;
     }
 
-    private synchronized void clientSide(HttpExchange exchange, RemoteMember self)
-            throws IOException {
+    private synchronized void clientSide(HttpExchange exchange, RemoteMember self) throws IOException {
         var path = exchange.getRequestURI().getPath();
         var body = Json.read(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         var loss = losses.getOrDefault(path, new ArrayDeque<>()).poll();
@@ -183,9 +172,7 @@ final class FakeHttpCluster implements AutoCloseable {
                 .put("revision", "" + ++revision);
         return switch (path) {
             case "/v3/maintenance/status" ->
-                    ok(
-                            answer.put("leader", leaderless.getAsBoolean() ? "0" : "1")
-                                    .put("raftTerm", "2"));
+                ok(answer.put("leader", leaderless.getAsBoolean() ? "0" : "1").put("raftTerm", "2"));
             case "/v3/cluster/member/list" -> list(answer);
             case "/v3/cluster/member/add" -> add(body, answer);
             case "/v3/cluster/member/remove" -> remove(body, answer);
@@ -225,9 +212,7 @@ final class FakeHttpCluster implements AutoCloseable {
     private Reply update(JsonNode body, ObjectNode answer) {
         var old = members.get(id(body));
         var urls = Json.texts(body.path("peerURLs"));
-        members.put(
-                old.id(),
-                new RemoteMember(old.id(), old.name(), urls, old.clientUrls(), old.learner()));
+        members.put(old.id(), new RemoteMember(old.id(), old.name(), urls, old.clientUrls(), old.learner()));
         changes.add("update " + old.name() + " " + urls);
         return list(answer);
     }
@@ -254,10 +239,13 @@ final class FakeHttpCluster implements AutoCloseable {
     /** One key that is compared and put or removed: the lock. */
     private boolean txn(JsonNode body) {
         var compare = body.path("compare").path(0);
-        boolean holds =
-                compare.path("mod_revision").asLong() == (lock.isEmpty() ? 0 : lockRevision);
+        boolean holds = compare.path("mod_revision").asLong() == (lock.isEmpty() ? 0 : lockRevision);
         if (holds) {
-            lock = body.path("success").path(0).path("request_put").path("value").asText();
+            lock = body.path("success")
+                    .path(0)
+                    .path("request_put")
+                    .path("value")
+                    .asText();
             lockRevision = revision;
         }
         return holds;
@@ -282,9 +270,7 @@ final class FakeHttpCluster implements AutoCloseable {
     private String metrics(RemoteMember self) {
         var text = new StringBuilder();
         for (var id : seenByOthers) {
-            text.append(
-                    "etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n"
-                            .formatted(self.id(), id));
+            text.append("etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n".formatted(self.id(), id));
         }
         return text.toString();
     }

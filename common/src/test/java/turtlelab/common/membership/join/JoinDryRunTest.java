@@ -37,18 +37,14 @@ class JoinDryRunTest {
         }
     }
 
-    private JoinResult join(int number, String name, JoinStrategy strategy, boolean dry)
-            throws InterruptedException {
+    private JoinResult join(int number, String name, JoinStrategy strategy, boolean dry) throws InterruptedException {
         var urls = List.of(cluster.peer(number));
-        var limits =
-                new JoinRequest.Limits(
-                        clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2));
-        var request =
-                new JoinRequest(
-                        new JoinRequest.LocalNode(name, urls, stored.isEmpty(), stored),
-                        new JoinRequest.Options(strategy, true, dry),
-                        limits,
-                        ClientCredentials.NONE);
+        var limits = new JoinRequest.Limits(clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2));
+        var request = new JoinRequest(
+                new JoinRequest.LocalNode(name, urls, stored.isEmpty(), stored),
+                new JoinRequest.Options(strategy, true, dry),
+                limits,
+                ClientCredentials.NONE);
         return new Joiner(source, request, clock, journal).run();
     }
 
@@ -59,8 +55,7 @@ class JoinDryRunTest {
                 : result;
     }
 
-    private void assertPredictsTheJoin(int number, JoinStrategy strategy)
-            throws InterruptedException {
+    private void assertPredictsTheJoin(int number, JoinStrategy strategy) throws InterruptedException {
         var dry = join(number, "n" + number, strategy, true);
         assertThat(cluster.changes).isEmpty();
         assertThat(source.notes).isEmpty();
@@ -125,7 +120,6 @@ class JoinDryRunTest {
         bootstrap(3);
         cluster.kill(2);
         join(4, "n4", JoinStrategy.REPLACE, true);
-        assertThat(journal.lines())
-                .contains("would remove the dead member n2", "would add n4=" + cluster.peer(4));
+        assertThat(journal.lines()).contains("would remove the dead member n2", "would add n4=" + cluster.peer(4));
     }
 }

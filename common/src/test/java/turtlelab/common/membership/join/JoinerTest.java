@@ -44,16 +44,12 @@ class JoinerTest {
         return join(number, "n" + number, strategy);
     }
 
-    private JoinResult join(int number, String name, JoinStrategy strategy)
-            throws InterruptedException {
-        var request =
-                new JoinRequest(
-                        new JoinRequest.LocalNode(
-                                name, List.of(cluster.peer(number)), fresh, stored),
-                        new JoinRequest.Options(strategy, true, false),
-                        new JoinRequest.Limits(
-                                clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2)),
-                        ClientCredentials.NONE);
+    private JoinResult join(int number, String name, JoinStrategy strategy) throws InterruptedException {
+        var request = new JoinRequest(
+                new JoinRequest.LocalNode(name, List.of(cluster.peer(number)), fresh, stored),
+                new JoinRequest.Options(strategy, true, false),
+                new JoinRequest.Limits(clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2)),
+                ClientCredentials.NONE);
         return new Joiner(source, request, clock, journal).run();
     }
 
@@ -74,8 +70,7 @@ class JoinerTest {
         "3,3,true,EXISTING", "3,3,false,EXISTING", "5,5,true,EXISTING", "4,3,true,EXISTING",
         "2,3,false,FOUNDING", "2,3,true,EXISTING", "1,3,false,FOUNDING", "1,3,true,FOUNDING"
     })
-    void theListingDeterminesWhetherTheClusterExists(
-            int listed, int size, boolean active, BootstrapPhase is) {
+    void theListingDeterminesWhetherTheClusterExists(int listed, int size, boolean active, BootstrapPhase is) {
         assertThat(BootstrapPhase.of(listed, size, active)).isEqualTo(is);
     }
 
@@ -91,8 +86,7 @@ class JoinerTest {
 
     @Test
     void theFirstNodesBootstrapTheCluster() throws InterruptedException {
-        assertThat(join(1, JoinStrategy.REPLACE))
-                .isEqualTo(new JoinResult.Bootstrap(List.of(cluster.peer(1))));
+        assertThat(join(1, JoinStrategy.REPLACE)).isEqualTo(new JoinResult.Bootstrap(List.of(cluster.peer(1))));
     }
 
     @Test
@@ -144,8 +138,7 @@ class JoinerTest {
         cluster.kill(1);
         cluster.kill(4);
         joined(join(4, JoinStrategy.REPLACE));
-        assertThat(cluster.changes)
-                .containsExactly("remove n4", "add [" + cluster.peer(4) + "] as learner");
+        assertThat(cluster.changes).containsExactly("remove n4", "add [" + cluster.peer(4) + "] as learner");
     }
 
     @Test
@@ -162,8 +155,7 @@ class JoinerTest {
         bootstrap(3);
         cluster.kill(3);
         assertThat(refused(join(3, JoinStrategy.ADD), Kind.USAGE))
-                .contains(
-                        "the member n3 is this node's stale entry: run `etcdctl member remove 3`");
+                .contains("the member n3 is this node's stale entry: run `etcdctl member remove 3`");
         assertThat(cluster.changes).isEmpty();
     }
 
@@ -171,9 +163,7 @@ class JoinerTest {
     void aFullClusterWithoutADeadMemberStaysAsItIs() throws InterruptedException {
         bootstrap(3);
         assertThat(refused(join(4, JoinStrategy.REPLACE), Kind.FULL))
-                .isEqualTo(
-                        "full cluster and no dead member: raise --cluster-size, or remove a member"
-                                + " first");
+                .isEqualTo("full cluster and no dead member: raise --cluster-size, or remove a member" + " first");
         assertThat(refused(join(4, JoinStrategy.ADD), Kind.FULL))
                 .startsWith("cluster is already full with 3 members: raise --cluster-size");
     }
@@ -184,7 +174,8 @@ class JoinerTest {
         clusterSize = 7;
         cluster.kill(5);
         source.listed.removeLast(); // and one is not in the list
-        assertThat(joined(join(6, JoinStrategy.ADD)).initialCluster().split(",")).hasSize(6);
+        assertThat(joined(join(6, JoinStrategy.ADD)).initialCluster().split(","))
+                .hasSize(6);
     }
 
     @Test
@@ -202,8 +193,7 @@ class JoinerTest {
     void aPreparedEntryIsUsed() throws InterruptedException {
         bootstrap(3);
         cluster.addUnstarted(cluster.peer(4));
-        assertThat(joined(join(4, JoinStrategy.PREPARE)).initialCluster())
-                .contains("n4=" + cluster.peer(4));
+        assertThat(joined(join(4, JoinStrategy.PREPARE)).initialCluster()).contains("n4=" + cluster.peer(4));
         assertThat(cluster.changes).isEmpty();
     }
 
@@ -213,10 +203,8 @@ class JoinerTest {
         cluster.kill(2);
         source.writeFailure = "bad discovery endpoint (status 400)";
         joined(join(4, JoinStrategy.REPLACE));
-        assertThat(cluster.changes)
-                .containsExactly("remove n2", "add [" + cluster.peer(4) + "] as learner");
-        assertThat(journal.lines())
-                .anyMatch(it -> it.startsWith("warning") && it.contains("still lists it"));
+        assertThat(cluster.changes).containsExactly("remove n2", "add [" + cluster.peer(4) + "] as learner");
+        assertThat(journal.lines()).anyMatch(it -> it.startsWith("warning") && it.contains("still lists it"));
     }
 
     @Test
@@ -227,11 +215,7 @@ class JoinerTest {
         cluster.kill(6);
         joined(join(8, JoinStrategy.PRUNE));
         assertThat(cluster.changes)
-                .containsExactly(
-                        "remove n2",
-                        "remove n4",
-                        "remove n6",
-                        "add [" + cluster.peer(8) + "] as learner");
+                .containsExactly("remove n2", "remove n4", "remove n6", "add [" + cluster.peer(8) + "] as learner");
     }
 
     @Test
@@ -240,8 +224,7 @@ class JoinerTest {
         cluster.kill(1);
         cluster.kill(2);
         cluster.kill(3);
-        assertThat(refused(join(6, JoinStrategy.REPLACE), Kind.GUARD))
-                .contains("the quorum is lost");
+        assertThat(refused(join(6, JoinStrategy.REPLACE), Kind.GUARD)).contains("the quorum is lost");
         assertThat(cluster.changes).isEmpty();
     }
 
@@ -284,14 +267,12 @@ class JoinerTest {
 
     /** Peer TLS alone does not prevent a join. */
     @Test
-    void aClusterWithCertificatesAmongItsMembersIsFoundAtItsClientPort()
-            throws InterruptedException {
+    void aClusterWithCertificatesAmongItsMembersIsFoundAtItsClientPort() throws InterruptedException {
         bootstrap(2);
         source.size = OptionalInt.of(3);
         source.listed.clear();
         source.with("https://127.3.7.1:2380").with("https://127.3.7.2:2380");
-        assertThat(joined(join(3, JoinStrategy.ADD)).initialCluster())
-                .contains("n1=", "n2=", "n3=");
+        assertThat(joined(join(3, JoinStrategy.ADD)).initialCluster()).contains("n1=", "n2=", "n3=");
     }
 
     @Test
@@ -316,8 +297,7 @@ class JoinerTest {
         bootstrap(3);
         cluster.kill(3);
         joined(join(4, JoinStrategy.REPLACE));
-        assertThat(Duration.ofNanos(clock.nanos()))
-                .isBetween(Duration.ofSeconds(30), Duration.ofSeconds(60));
+        assertThat(Duration.ofNanos(clock.nanos())).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(60));
     }
 
     /** elastic-etcd's default is such an address, and it went into the list of every member. */
@@ -338,8 +318,7 @@ class JoinerTest {
         clusterSize = 5;
         assertThat(refused(join(4, "n2", JoinStrategy.REPLACE), Kind.USAGE))
                 .contains("the member n2 is running at " + cluster.peer(2), "choose another name");
-        assertThat(refused(join(2, "n9", JoinStrategy.REPLACE), Kind.USAGE))
-                .contains("choose another address");
+        assertThat(refused(join(2, "n9", JoinStrategy.REPLACE), Kind.USAGE)).contains("choose another address");
         assertThat(cluster.changes).isEmpty();
     }
 
@@ -364,8 +343,7 @@ class JoinerTest {
             other.cluster = 0xdef;
             other.start(1, 2379);
             source.with(other.peer(1));
-            assertThat(refused(join(4, JoinStrategy.ADD), Kind.USAGE))
-                    .contains("2 clusters (abc, def)");
+            assertThat(refused(join(4, JoinStrategy.ADD), Kind.USAGE)).contains("2 clusters (abc, def)");
         }
     }
 }

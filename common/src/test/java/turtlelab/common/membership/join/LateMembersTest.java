@@ -39,13 +39,11 @@ class LateMembersTest {
 
     private JoinResult join(int number) throws InterruptedException {
         var own = List.of(cluster.peer(number));
-        var request =
-                new JoinRequest(
-                        new JoinRequest.LocalNode("n" + number, own, true, Optional.empty()),
-                        new JoinRequest.Options(JoinStrategy.ADD, true, false),
-                        new JoinRequest.Limits(
-                                JoinRequest.ANY_SIZE, 2379, Duration.ofSeconds(30), probe),
-                        ClientCredentials.NONE);
+        var request = new JoinRequest(
+                new JoinRequest.LocalNode("n" + number, own, true, Optional.empty()),
+                new JoinRequest.Options(JoinStrategy.ADD, true, false),
+                new JoinRequest.Limits(JoinRequest.ANY_SIZE, 2379, Duration.ofSeconds(30), probe),
+                ClientCredentials.NONE);
         return new Joiner(source, request, clock, new JoinJournal()).run();
     }
 
@@ -82,8 +80,7 @@ class LateMembersTest {
         source.listed.removeLast();
         silent();
         assertThat(join(4)).isInstanceOf(JoinResult.Bootstrap.class);
-        assertThat(Duration.ofNanos(clock.nanos()))
-                .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(9));
+        assertThat(Duration.ofNanos(clock.nanos())).isBetween(Duration.ofSeconds(8), Duration.ofSeconds(9));
     }
 
     @Test
@@ -115,8 +112,7 @@ class LateMembersTest {
         cluster.leaderless = () -> true;
         assertThat(join(4))
                 .isInstanceOfSatisfying(
-                        JoinResult.Refused.class,
-                        it -> assertThat(it.reason()).contains("Cluster is down"));
+                        JoinResult.Refused.class, it -> assertThat(it.reason()).contains("Cluster is down"));
         assertThat(Duration.ofNanos(clock.nanos())).isGreaterThanOrEqualTo(Duration.ofSeconds(8));
     }
 

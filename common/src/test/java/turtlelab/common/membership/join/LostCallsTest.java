@@ -58,8 +58,7 @@ class LostCallsTest {
     @EnumSource
     void aPeerUrlUpdateIsRetried(Loss loss) throws InterruptedException {
         cluster.loses("/v3/cluster/member/update", loss, 1);
-        var localNode =
-                new JoinRequest.LocalNode("n1", List.of(cluster.peer(9)), false, Optional.of(1L));
+        var localNode = new JoinRequest.LocalNode("n1", List.of(cluster.peer(9)), false, Optional.of(1L));
         assertThat(join(localNode)).isInstanceOf(JoinResult.Join.class);
         assertThat(cluster.named("n1").peerUrls()).containsExactly(cluster.peer(9));
     }
@@ -79,8 +78,7 @@ class LostCallsTest {
                 .isInstanceOfSatisfying(
                         JoinResult.Join.class,
                         it -> assertThat(it.id()).isEqualTo(cluster.named("").id()));
-        assertThat(cluster.changes)
-                .containsExactly("remove n1", "add [%s] as learner".formatted(cluster.peer(1)));
+        assertThat(cluster.changes).containsExactly("remove n1", "add [%s] as learner".formatted(cluster.peer(1)));
         assertThat(source.notes).containsExactly("forget 1", "note n1=" + cluster.peer(1));
     }
 

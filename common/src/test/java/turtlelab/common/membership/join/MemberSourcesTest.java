@@ -35,23 +35,20 @@ class MemberSourcesTest {
         var source = service("3", "a=http://10.1.1.1:2380,a=http://[fd00::1]:2380");
         assertThat(source.list(journal))
                 .containsExactly(
-                        new MemberSource.Listed(
-                                List.of("http://10.1.1.1:2380", "http://[fd00::1]:2380"),
-                                List.of()));
+                        new MemberSource.Listed(List.of("http://10.1.1.1:2380", "http://[fd00::1]:2380"), List.of()));
         assertThat(journal.lines()).isEmpty();
     }
 
     /** elastic-etcd crashed on a value without "=". */
     @Test
     void entriesThatCannotBeReadAreLeftOutWithAWarning() throws Exception {
-        var source =
-                service(
-                        "3",
-                        "http://10.1.1.1:2380",
-                        "",
-                        "a=10.1.1.2:2380",
-                        "a=http://10.1.1.3:2380,b=http://10.1.1.4:2380",
-                        "c=http://10.1.1.5:2380");
+        var source = service(
+                "3",
+                "http://10.1.1.1:2380",
+                "",
+                "a=10.1.1.2:2380",
+                "a=http://10.1.1.3:2380,b=http://10.1.1.4:2380",
+                "c=http://10.1.1.5:2380");
         assertThat(source.list(journal)).hasSize(1);
         assertThat(journal.lines())
                 .hasSize(4)
@@ -91,10 +88,9 @@ class MemberSourcesTest {
 
         @Override
         public DiscoveryListing list() {
-            var entries =
-                    values.stream()
-                            .map(it -> new DiscoveryEntry("id", it, values.indexOf(it)))
-                            .toList();
+            var entries = values.stream()
+                    .map(it -> new DiscoveryEntry("id", it, values.indexOf(it)))
+                    .toList();
             return new DiscoveryListing(entries, values.size());
         }
 

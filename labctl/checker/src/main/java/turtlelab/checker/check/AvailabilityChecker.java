@@ -74,22 +74,17 @@ final class AvailabilityChecker {
         }
     }
 
-    private void addFailure(
-            Service service, long period, HistoryLine.Operation operation, int line) {
+    private void addFailure(Service service, long period, HistoryLine.Operation operation, int line) {
         long at = operation.at();
         var outage = current.get(service);
-        if (outage == null
-                || outage.period != period
-                || at - outage.lastEnd > periods.tolerance() / 2) {
+        if (outage == null || outage.period != period || at - outage.lastEnd > periods.tolerance() / 2) {
             outage = new Outage(service, period, at, line);
             current.put(service, outage);
         }
         outage.to = Math.max(outage.to, at);
         outage.lastEnd = Math.max(outage.lastEnd, operation.until());
         outage.lastLine = line;
-        if (++outage.failures >= MIN_FAILURES
-                && !outage.isReported
-                && at - outage.from > periods.tolerance()) {
+        if (++outage.failures >= MIN_FAILURES && !outage.isReported && at - outage.from > periods.tolerance()) {
             outage.isReported = true;
             tooLong.add(outage);
         }

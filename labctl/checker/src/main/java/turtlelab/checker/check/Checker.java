@@ -57,27 +57,18 @@ public final class Checker {
         history.read((_, isOperation) -> !isOperation, this::acceptObservation);
         watches.completeModel();
         var locks = new MutualExclusionChecker(model);
-        history.read(
-                (_, isOperation) -> isOperation,
-                (line, number) -> acceptOperation(line, number, locks));
+        history.read((_, isOperation) -> isOperation, (line, number) -> acceptOperation(line, number, locks));
         for (var write : writes.resolveUnknown()) {
-            reads.checkDecision(
-                    write.operation().request(), true, write.revision() - 1, write.line());
+            reads.checkDecision(write.operation().request(), true, write.revision() - 1, write.line());
             order.accept(write);
         }
         leases.complete();
         clock.complete();
         var allowed = new ArrayList<Counterexample>();
         var results = results(locks, allowed::add);
-        var examples =
-                Stream.concat(
-                        allowed.stream(),
-                        results.stream()
-                                .flatMap(
-                                        it ->
-                                                Stream.concat(
-                                                        it.violations().stream(),
-                                                        it.first().stream())));
+        var examples = Stream.concat(
+                allowed.stream(),
+                results.stream().flatMap(it -> Stream.concat(it.violations().stream(), it.first().stream())));
         return new CheckVerdict(
                 timelineBuilder.build(Objects.requireNonNull(begin)),
                 timelineBuilder.faultsHadEffect(),
@@ -86,22 +77,19 @@ public final class Checker {
                 lines(history, examples));
     }
 
-    private List<CheckResult> results(
-            MutualExclusionChecker locks, Consumer<Counterexample> onAllowed) {
-        var results =
-                new ArrayList<>(
-                        List.of(
-                                reads.result(),
-                                writes.result(),
-                                order.result(onAllowed),
-                                registers.result(),
-                                watches.result(),
-                                compactions.result(),
-                                locks.result(leases, onAllowed),
-                                hashes.result(),
-                                recovery.result(),
-                                availability.result(),
-                                crashes.result()));
+    private List<CheckResult> results(MutualExclusionChecker locks, Consumer<Counterexample> onAllowed) {
+        var results = new ArrayList<>(List.of(
+                reads.result(),
+                writes.result(),
+                order.result(onAllowed),
+                registers.result(),
+                watches.result(),
+                compactions.result(),
+                locks.result(leases, onAllowed),
+                hashes.result(),
+                recovery.result(),
+                availability.result(),
+                crashes.result()));
         results.addAll(replays.results());
         results.addAll(new LeaseChecker(model, periods, clock).results(leases, keepAlives));
         results.sort(Comparator.comparing(CheckResult::guarantee));
@@ -168,9 +156,7 @@ public final class Checker {
         var wanted = examples.flatMap(it -> it.lines().stream()).collect(Collectors.toSet());
         var lines = new HashMap<Integer, HistoryLine>();
         if (!wanted.isEmpty()) {
-            history.read(
-                    (number, _) -> wanted.contains(number),
-                    (line, number) -> lines.put(number, line));
+            history.read((number, _) -> wanted.contains(number), (line, number) -> lines.put(number, line));
         }
         return lines;
     }

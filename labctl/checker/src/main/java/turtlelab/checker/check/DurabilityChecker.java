@@ -68,8 +68,7 @@ final class DurabilityChecker {
             if (reply.seen().stream().noneMatch(it -> it.revision() >= rewrittenAt)) {
                 collector.violation(
                         AnomalyKind.LOST_WRITE,
-                        ("A write is lost: the last key was put at revision"
-                                        + " %d, but a later read lacks that.")
+                        ("A write is lost: the last key was put at revision" + " %d, but a later read lacks that.")
                                 .formatted(rewrittenAt),
                         rewriteLine,
                         line);
@@ -86,9 +85,7 @@ final class DurabilityChecker {
                     AnomalyKind.LOST_WRITE,
                     "A write is lost: revision %d should be %s, but is %s."
                             .formatted(
-                                    revision,
-                                    request.writes(),
-                                    changes.isEmpty() ? "unknown to all watches" : writes),
+                                    revision, request.writes(), changes.isEmpty() ? "unknown to all watches" : writes),
                     line,
                     changes.isEmpty() ? 0 : changes.getFirst().line);
         } else if (changes.stream().anyMatch(it -> it.writerLine != 0)) {

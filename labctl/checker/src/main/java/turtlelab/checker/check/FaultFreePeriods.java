@@ -61,9 +61,7 @@ final class FaultFreePeriods {
     /** The start of the period that contains this whole interval. */
     OptionalLong containing(long from, long to) {
         var period = periods.floorEntry(from);
-        return period != null && to <= period.getValue()
-                ? OptionalLong.of(period.getKey())
-                : OptionalLong.empty();
+        return period != null && to <= period.getValue() ? OptionalLong.of(period.getKey()) : OptionalLong.empty();
     }
 
     /** The length of the longest fault-free part of an interval that has one known leader. */
@@ -71,12 +69,7 @@ final class FaultFreePeriods {
         long longest = 0;
         for (long start = from; start < to; ) {
             var period = periods.floorEntry(start);
-            long next =
-                    Math.min(
-                            to,
-                            Math.min(
-                                    after(elections, start),
-                                    after(periods.navigableKeySet(), start)));
+            long next = Math.min(to, Math.min(after(elections, start), after(periods.navigableKeySet(), start)));
             if (period != null && elections.floor(start) != null) {
                 longest = Math.max(longest, Math.min(next, period.getValue()) - start);
             }

@@ -33,11 +33,7 @@ final class HashAgreementChecker {
             collector.violation(
                     AnomalyKind.DIFFERENT_HASHES,
                     "%s ends at revision %d, and %s at %d."
-                            .formatted(
-                                    first.member(),
-                                    first.revision(),
-                                    hash.member(),
-                                    hash.revision()),
+                            .formatted(first.member(), first.revision(), hash.member(), hash.revision()),
                     firstLine,
                     line);
         } else if (first.compacted() != hash.compacted()) {

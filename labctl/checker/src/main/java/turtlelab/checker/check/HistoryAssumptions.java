@@ -25,8 +25,7 @@ final class HistoryAssumptions {
         if (operation.reply().succeeded()
                 && request.accessesKeys()
                 && operation.reply().revision() <= 0) {
-            throw new UncheckableHistoryException(
-                    line, "the response has no revision; record the one in its header");
+            throw new UncheckableHistoryException(line, "the response has no revision; record the one in its header");
         }
         for (var write : request.writes()) {
             if (OpRequest.isLockKey(write.key())) {

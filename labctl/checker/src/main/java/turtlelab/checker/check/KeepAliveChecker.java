@@ -56,13 +56,10 @@ final class KeepAliveChecker {
                     && keepAlive.until() < lease.revokeSentAt()
                     && isAtLeader(keepAlive)
                     && servedGrants(keepAlive, valid.at())) {
-                var text =
-                        ("Lease %x expired although its keepalive was sent %s earlier to the"
-                                        + " leader, which served other requests meanwhile.")
-                                .formatted(
-                                        lease.id, RunTimeline.seconds(valid.at() - keepAlive.at()));
-                violations.violation(
-                        AnomalyKind.LATE_KEEPALIVE, text, valid.line(), entry.getKey());
+                var text = ("Lease %x expired although its keepalive was sent %s earlier to the"
+                                + " leader, which served other requests meanwhile.")
+                        .formatted(lease.id, RunTimeline.seconds(valid.at() - keepAlive.at()));
+                violations.violation(AnomalyKind.LATE_KEEPALIVE, text, valid.line(), entry.getKey());
             }
         }
     }
@@ -79,13 +76,8 @@ final class KeepAliveChecker {
         return slots >= MIN_SLOTS
                 && LongStream.range(0, slots)
                         .map(slot -> keepAlive.at() + slot * SLOT)
-                        .allMatch(
-                                from ->
-                                        grantsAt(keepAlive.member())
-                                                .subMap(from, from + SLOT)
-                                                .values()
-                                                .stream()
-                                                .anyMatch(end -> end <= from + SLOT));
+                        .allMatch(from -> grantsAt(keepAlive.member()).subMap(from, from + SLOT).values().stream()
+                                .anyMatch(end -> end <= from + SLOT));
     }
 
     private NavigableMap<Long, Long> grantsAt(String member) {

@@ -53,16 +53,13 @@ final class LatencySampler {
 
     List<RunTimeline.Sample> samples() {
         var samples = new ArrayList<RunTimeline.Sample>();
-        histograms.forEach(
-                (index, it) ->
-                        samples.add(
-                                new RunTimeline.Sample(
-                                        index * width,
-                                        (index + 1) * width,
-                                        it.served + it.errors,
-                                        it.errors,
-                                        it.percentile(0.5),
-                                        it.percentile(0.99))));
+        histograms.forEach((index, it) -> samples.add(new RunTimeline.Sample(
+                index * width,
+                (index + 1) * width,
+                it.served + it.errors,
+                it.errors,
+                it.percentile(0.5),
+                it.percentile(0.99))));
         return samples;
     }
 }

@@ -42,14 +42,15 @@ final class LeaseChecker {
     }
 
     private void checkNotEarly(LeaseLifetime lease) {
-        var expiries = lease.ends().stream().filter(it -> it.at() < lease.revokeSentAt()).toList();
+        var expiries = lease.ends().stream()
+                .filter(it -> it.at() < lease.revokeSentAt())
+                .toList();
         if (!expiries.isEmpty() && lease.ttl() > 0) {
             early.countCase();
         }
         for (var end : expiries) {
-            var valid =
-                    lease.validUntil(end.sign() == Sign.NOT_RENEWED ? end.at() : Long.MAX_VALUE)
-                            .orElse(null);
+            var valid = lease.validUntil(end.sign() == Sign.NOT_RENEWED ? end.at() : Long.MAX_VALUE)
+                    .orElse(null);
             if (valid != null && end.at() < valid.at()) {
                 early.violation(
                         AnomalyKind.EARLY_EXPIRY,
@@ -72,20 +73,12 @@ final class LeaseChecker {
             return;
         }
         if (lease.ends().stream()
-                .anyMatch(
-                        it ->
-                                it.at() < lease.revokeSentAt()
-                                        && unrenewedTime(lease, it.at()) >= lease.ttl() / 2)) {
+                .anyMatch(it -> it.at() < lease.revokeSentAt() && unrenewedTime(lease, it.at()) >= lease.ttl() / 2)) {
             overdue.countCase();
         }
-        var byKeys =
-                lease.keys.stream()
-                        .map(
-                                it ->
-                                        it.next()
-                                                .map(RevisionModel.Entry::revision)
-                                                .orElse(model.lastRevision() + 1))
-                        .flatMap(it -> clock.lastBelow(it).stream());
+        var byKeys = lease.keys.stream()
+                .map(it -> it.next().map(RevisionModel.Entry::revision).orElse(model.lastRevision() + 1))
+                .flatMap(it -> clock.lastBelow(it).stream());
         Stream.concat(lease.alive.stream(), byKeys)
                 .filter(it -> unrenewedTime(lease, it.at()) > lease.ttl() + periods.tolerance())
                 .findFirst()
@@ -111,11 +104,10 @@ final class LeaseChecker {
     }
 
     private void checkStaysEnded(LeaseLifetime lease) {
-        var end =
-                lease.ends().stream()
-                        .filter(it -> it.sign() != Sign.NOT_RENEWED)
-                        .min(Comparator.comparingLong(End::at))
-                        .orElse(null);
+        var end = lease.ends().stream()
+                .filter(it -> it.sign() != Sign.NOT_RENEWED)
+                .min(Comparator.comparingLong(End::at))
+                .orElse(null);
         if (end == null) {
             return;
         }
@@ -132,11 +124,10 @@ final class LeaseChecker {
     }
 
     private void checkKeysDeleted(LeaseLifetime lease) {
-        var end =
-                lease.ends().stream()
-                        .filter(it -> it.revision() > 0 && it.revision() <= model.lastRevision())
-                        .min(Comparator.comparingLong(End::revision))
-                        .orElse(null);
+        var end = lease.ends().stream()
+                .filter(it -> it.revision() > 0 && it.revision() <= model.lastRevision())
+                .min(Comparator.comparingLong(End::revision))
+                .orElse(null);
         if (end == null) {
             return;
         }
@@ -145,7 +136,10 @@ final class LeaseChecker {
                 revocation.violation(
                         AnomalyKind.KEY_OUTLIVES_LEASE,
                         "Lease %x had ended by revision %d, but its key %s existed afterwards."
-                                .formatted(lease.id, end.revision(), key.put().change.key()),
+                                .formatted(
+                                        lease.id,
+                                        end.revision(),
+                                        key.put().change.key()),
                         key.put().line,
                         end.line());
             }

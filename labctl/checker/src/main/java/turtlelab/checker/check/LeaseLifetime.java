@@ -80,12 +80,8 @@ final class LeaseLifetime {
         var verb = operation.request().verb();
         switch (verb) {
             case GRANT, KEEPALIVE, LOCK -> // etcd's Lock call sends a keepalive
-                    renewals.add(
-                            new Renewal(
-                                    operation.at(),
-                                    operation.until(),
-                                    TimeUnit.SECONDS.toNanos(reply.ttl()),
-                                    line));
+                renewals.add(
+                        new Renewal(operation.at(), operation.until(), TimeUnit.SECONDS.toNanos(reply.ttl()), line));
             case REVOKE -> revokeSentAt = Math.min(revokeSentAt, operation.at());
             default -> {}
         }
@@ -119,14 +115,7 @@ final class LeaseLifetime {
         // A member also deletes the key of a client that stops waiting for a lock.
         next.filter(it -> it.change.deletes() && it.writerLine == 0)
                 .filter(it -> holdsLock || !OpRequest.isLockKey(it.change.key()))
-                .ifPresent(
-                        it ->
-                                ends.add(
-                                        new End(
-                                                Sign.KEY_DELETED,
-                                                it.observedAt,
-                                                it.revision(),
-                                                it.line)));
+                .ifPresent(it -> ends.add(new End(Sign.KEY_DELETED, it.observedAt, it.revision(), it.line)));
     }
 
     List<End> ends() {

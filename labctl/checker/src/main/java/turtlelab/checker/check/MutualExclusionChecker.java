@@ -106,16 +106,14 @@ final class MutualExclusionChecker {
         } else if (!key.endsWith("/" + Long.toHexString(own.change.lease()))) {
             collector.violation(
                     AnomalyKind.LOCK_WITHOUT_LEASE,
-                    "%s acquired the lock, but its key is not attached to its lease."
-                            .formatted(key),
+                    "%s acquired the lock, but its key is not attached to its lease.".formatted(key),
                     own.line,
                     line);
         } else if (!first.getValue().change.key().equals(key)) {
             var holder = first.getValue().change.key();
             collector.violation(
                     AnomalyKind.LOCK_OUT_OF_TURN,
-                    "At revision %d %s had the lock, while %s still held it."
-                            .formatted(revision, key, holder),
+                    "At revision %d %s had the lock, while %s still held it.".formatted(revision, key, holder),
                     grants.getOrDefault(holder, first.getValue().line),
                     line);
         }
@@ -140,10 +138,7 @@ final class MutualExclusionChecker {
                 collector.violation(
                         AnomalyKind.TWO_LOCK_HOLDERS,
                         "At %s two clients held one lock, with the valid leases %x and %x."
-                                .formatted(
-                                        RunTimeline.seconds(holder.from()),
-                                        longest.lease(),
-                                        holder.lease()),
+                                .formatted(RunTimeline.seconds(holder.from()), longest.lease(), holder.lease()),
                         leases.lease(longest.lease())
                                 .validUntil(Long.MAX_VALUE)
                                 .orElseThrow()

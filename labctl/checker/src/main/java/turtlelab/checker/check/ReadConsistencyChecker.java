@@ -45,23 +45,17 @@ final class ReadConsistencyChecker {
         for (var read : operation.request().reads()) {
             for (var key : model.keys(read)) {
                 model.live(key, revision)
-                        .ifPresent(
-                                it ->
-                                        expected.add(
-                                                new OpReply.Pair(
-                                                        key, it.change.value(), it.revision())));
+                        .ifPresent(it -> expected.add(new OpReply.Pair(key, it.change.value(), it.revision())));
             }
         }
         var seen = operation.reply().seen();
         if (!expected.equals(seen)) {
             var missed = expected.stream().filter(it -> !seen.contains(it));
-            var wrong =
-                    Stream.concat(missed, seen.stream().filter(it -> !expected.contains(it)))
-                            .findFirst();
+            var wrong = Stream.concat(missed, seen.stream().filter(it -> !expected.contains(it)))
+                    .findFirst();
             collector.violation(
                     AnomalyKind.WRONG_READ,
-                    "At revision %d the store had %s, but a read returned %s."
-                            .formatted(revision, expected, seen),
+                    "At revision %d the store had %s, but a read returned %s.".formatted(revision, expected, seen),
                     wrong.map(it -> lineOf(it.key(), revision)).orElse(0),
                     line);
         }
@@ -69,19 +63,12 @@ final class ReadConsistencyChecker {
 
     /** Checks whether the request had to write, given the state at this revision. */
     void checkDecision(OpRequest request, boolean wrote, long revision, int line) {
-        boolean mustWrite =
-                request.guards().stream()
-                                .allMatch(it -> modRevision(it.key(), revision) == it.revision())
-                        && request.writes().stream()
-                                .anyMatch(
-                                        it ->
-                                                !it.deletes()
-                                                        || modRevision(it.key(), revision) != 0);
+        boolean mustWrite = request.guards().stream().allMatch(it -> modRevision(it.key(), revision) == it.revision())
+                && request.writes().stream().anyMatch(it -> !it.deletes() || modRevision(it.key(), revision) != 0);
         if (mustWrite != wrote) {
-            int other =
-                    request.guards().isEmpty()
-                            ? 0
-                            : lineOf(request.guards().getFirst().key(), revision);
+            int other = request.guards().isEmpty()
+                    ? 0
+                    : lineOf(request.guards().getFirst().key(), revision);
             collector.violation(
                     AnomalyKind.WRONG_COMPARISON,
                     "After revision %d '%s' %s."

@@ -45,13 +45,7 @@ final class RealTimeOrderChecker {
 
     /** Adds a write that has no completion time, since it was never acknowledged. */
     void accept(DurabilityChecker.AppliedWrite write) {
-        spans.add(
-                new RevisionSpan(
-                        write.line(),
-                        write.operation().at(),
-                        Long.MAX_VALUE,
-                        write.revision(),
-                        true));
+        spans.add(new RevisionSpan(write.line(), write.operation().at(), Long.MAX_VALUE, write.revision(), true));
     }
 
     /** Adds the events that a short watch received before the members' watches did. */
@@ -83,11 +77,7 @@ final class RealTimeOrderChecker {
         if (earlier == null) {
             checkAgainstEvents(span);
         } else {
-            collector.violation(
-                    AnomalyKind.STALE_REVISION,
-                    describe(earlier, span),
-                    earlier.line(),
-                    span.line());
+            collector.violation(AnomalyKind.STALE_REVISION, describe(earlier, span), earlier.line(), span.line());
         }
     }
 
@@ -117,8 +107,7 @@ final class RealTimeOrderChecker {
         } else {
             collector.violation(
                     AnomalyKind.STALE_REVISION,
-                    ("A watch delivered revision %d. A request that began after that got"
-                                    + " revision %d.")
+                    ("A watch delivered revision %d. A request that began after that got" + " revision %d.")
                             .formatted(event.revision(), span.revision()),
                     event.line,
                     span.line());
@@ -129,25 +118,21 @@ final class RealTimeOrderChecker {
         record Stale(RevisionSpan known, RevisionSpan read) {}
         var stale = new ArrayList<Stale>();
         for (var read : serializable) {
-            mark.above(read.revision(), read.from())
-                    .ifPresent(it -> stale.add(new Stale(it, read)));
+            mark.above(read.revision(), read.from()).ifPresent(it -> stale.add(new Stale(it, read)));
         }
-        var allowed =
-                "Serializable reads need no quorum, and %d of %d were stale. "
-                        .formatted(stale.size(), serializable.size());
+        var allowed = "Serializable reads need no quorum, and %d of %d were stale. "
+                .formatted(stale.size(), serializable.size());
         return stale.stream()
-                .max(Comparator.comparingLong(it -> it.known().revision() - it.read().revision()))
-                .map(
-                        it ->
-                                new Counterexample(
-                                        AnomalyKind.STALE_SERIALIZABLE_READ,
-                                        allowed + describe(it.known(), it.read()),
-                                        List.of(it.known().line(), it.read().line())));
+                .max(Comparator.comparingLong(
+                        it -> it.known().revision() - it.read().revision()))
+                .map(it -> new Counterexample(
+                        AnomalyKind.STALE_SERIALIZABLE_READ,
+                        allowed + describe(it.known(), it.read()),
+                        List.of(it.known().line(), it.read().line())));
     }
 
     private static String describe(RevisionSpan known, RevisionSpan late) {
-        return ("An operation completed at revision %d. A request that began after that got"
-                        + " revision %d.")
+        return ("An operation completed at revision %d. A request that began after that got" + " revision %d.")
                 .formatted(known.revision(), late.revision());
     }
 }

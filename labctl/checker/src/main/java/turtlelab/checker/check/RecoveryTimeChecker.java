@@ -89,11 +89,9 @@ final class RecoveryTimeChecker {
             if (period.lateFailure.at() < period.write.at()) {
                 collector.violation(
                         AnomalyKind.SLOW_RECOVERY,
-                        ("%s after healing the cluster still accepted no write; the limit is %s"
-                                        + " (--recovery).")
+                        ("%s after healing the cluster still accepted no write; the limit is %s" + " (--recovery).")
                                 .formatted(
-                                        RunTimeline.seconds(
-                                                period.lateFailure.at() - since.getKey()),
+                                        RunTimeline.seconds(period.lateFailure.at() - since.getKey()),
                                         RunTimeline.seconds(limit)),
                         period.line,
                         period.lateFailure.line(),
@@ -104,8 +102,6 @@ final class RecoveryTimeChecker {
             }
         }
         return collector.result(
-                longest == 0
-                        ? "recoveries"
-                        : "at most %s, recoveries".formatted(RunTimeline.seconds(longest)));
+                longest == 0 ? "recoveries" : "at most %s, recoveries".formatted(RunTimeline.seconds(longest)));
     }
 }

@@ -83,8 +83,7 @@ final class RegisterChecker {
     }
 
     private Zone zone(String key, String value) {
-        return keys.computeIfAbsent(key, _ -> new HashMap<>())
-                .computeIfAbsent(value, _ -> new Zone());
+        return keys.computeIfAbsent(key, _ -> new HashMap<>()).computeIfAbsent(value, _ -> new Zone());
     }
 
     CheckResult result() {
@@ -103,10 +102,8 @@ final class RegisterChecker {
                 collector.violation(
                         AnomalyKind.UNWRITTEN_VALUE,
                         (zone.writerLine != 0 && zone.written == Long.MAX_VALUE
-                                        ? "A value of %s was read, although its write was reported"
-                                                + " as failed."
-                                        : "A value of %s was read before any client had written"
-                                                + " it.")
+                                        ? "A value of %s was read, although its write was reported" + " as failed."
+                                        : "A value of %s was read before any client had written" + " it.")
                                 .formatted(key),
                         zone.writerLine,
                         zone.firstLine);
@@ -114,8 +111,7 @@ final class RegisterChecker {
                 var old = forward.get(begun - 1);
                 collector.violation(
                         AnomalyKind.OLD_VALUE,
-                        "%s had one value, then another, and then the old one was read again."
-                                .formatted(key),
+                        "%s had one value, then another, and then the old one was read again.".formatted(key),
                         old.firstLine,
                         zone.firstLine,
                         zone.lastLine,

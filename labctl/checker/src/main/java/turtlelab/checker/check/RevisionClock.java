@@ -19,9 +19,7 @@ final class RevisionClock {
 
     void accept(HistoryLine.Operation operation, int line) {
         var request = operation.request();
-        if (operation.reply().succeeded()
-                && request.accessesKeys()
-                && request.verb() != OpRequest.Type.SERIALIZABLE) {
+        if (operation.reply().succeeded() && request.accessesKeys() && request.verb() != OpRequest.Type.SERIALIZABLE) {
             samples.merge(
                     TimeUnit.NANOSECONDS.toSeconds(operation.at()),
                     RevisionSpan.of(operation, operation.reply().revision(), line),
@@ -44,7 +42,6 @@ final class RevisionClock {
         int count = SortedLists.countUpTo(increasing, RevisionSpan::revision, revision - 1);
         return count == 0
                 ? Optional.empty()
-                : Optional.of(increasing.get(count - 1))
-                        .map(it -> new LeaseLifetime.Evidence(it.from(), it.line()));
+                : Optional.of(increasing.get(count - 1)).map(it -> new LeaseLifetime.Evidence(it.from(), it.line()));
     }
 }

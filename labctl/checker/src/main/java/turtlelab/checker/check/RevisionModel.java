@@ -47,16 +47,10 @@ final class RevisionModel {
             return ofKey.get(index - 1);
         }
         var sharedKey = ofKey.isEmpty() ? event.key() : ofKey.getFirst().change.key();
-        var entry =
-                new Entry(
-                        new ObservedChange(
-                                event.revision(),
-                                sharedKey,
-                                event.value(),
-                                event.version(),
-                                event.lease()),
-                        line,
-                        observedAt);
+        var entry = new Entry(
+                new ObservedChange(event.revision(), sharedKey, event.value(), event.version(), event.lease()),
+                line,
+                observedAt);
         ofKey.add(index, entry);
         all.add(after(all, event.revision()), entry);
         return entry;
@@ -67,12 +61,12 @@ final class RevisionModel {
      * from there on the members have no common history to check against.
      */
     void endAtDivergence(Entry one, Entry other) {
-        disputed =
-                Stream.concat(changesAt(one.revision()).stream(), Stream.of(other))
-                        .distinct()
-                        .toList();
+        disputed = Stream.concat(changesAt(one.revision()).stream(), Stream.of(other))
+                .distinct()
+                .toList();
         Stream.concat(Stream.of(all), byKey.values().stream())
-                .forEach(it -> it.subList(after(it, one.revision() - 1), it.size()).clear());
+                .forEach(it ->
+                        it.subList(after(it, one.revision() - 1), it.size()).clear());
     }
 
     /** The changes that any watch reported for the revision at which the members diverge. */

@@ -7,7 +7,11 @@ record RevisionSpan(int line, long from, long to, long revision, boolean wrote) 
 
     static RevisionSpan of(HistoryLine.Operation operation, long revision, int line) {
         return new RevisionSpan(
-                line, operation.at(), operation.until(), revision, operation.reply().wrote());
+                line,
+                operation.at(),
+                operation.until(),
+                revision,
+                operation.reply().wrote());
     }
 
     /** A message whose start is unknown, so that it may be stale. */

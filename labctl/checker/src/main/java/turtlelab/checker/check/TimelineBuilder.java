@@ -96,12 +96,8 @@ final class TimelineBuilder {
 
     private List<Interval> faults() {
         return injected.stream()
-                .map(
-                        it ->
-                                new Interval(
-                                        it.words(),
-                                        it.at(),
-                                        Math.max(it.at(), healed.getOrDefault(it.fault(), length))))
+                .map(it ->
+                        new Interval(it.words(), it.at(), Math.max(it.at(), healed.getOrDefault(it.fault(), length))))
                 .toList();
     }
 

@@ -35,18 +35,14 @@ final class ViolationCollector {
         violations++;
         var cited = IntStream.of(lines).filter(it -> it > 0).distinct().boxed().toList();
         var example = new Counterexample(kind, description, cited);
-        first =
-                first.filter(it -> it.lastLine() <= example.lastLine())
-                        .or(() -> Optional.of(example));
+        first = first.filter(it -> it.lastLine() <= example.lastLine()).or(() -> Optional.of(example));
         examples.merge(kind, example, (old, next) -> size(next) < size(old) ? next : old);
     }
 
     /** The length of the part of the history that shows it. */
     private static int size(Counterexample example) {
         var lines = example.lines();
-        return lines.isEmpty()
-                ? Integer.MAX_VALUE
-                : Collections.max(lines) - Collections.min(lines);
+        return lines.isEmpty() ? Integer.MAX_VALUE : Collections.max(lines) - Collections.min(lines);
     }
 
     void inconclusive(String why) {
@@ -57,21 +53,12 @@ final class ViolationCollector {
     CheckResult result(String name) {
         if (violations > 0) {
             return new CheckResult(
-                    guarantee,
-                    Validity.BROKEN,
-                    "violations: " + violations,
-                    List.copyOf(examples.values()),
-                    first);
+                    guarantee, Validity.BROKEN, "violations: " + violations, List.copyOf(examples.values()), first);
         }
         if (!inconclusiveReason.isEmpty()) {
-            return new CheckResult(
-                    guarantee, Validity.UNPROVED, inconclusiveReason, List.of(), first);
+            return new CheckResult(guarantee, Validity.UNPROVED, inconclusiveReason, List.of(), first);
         }
         return new CheckResult(
-                guarantee,
-                cases == 0 ? Validity.UNTRIED : Validity.KEPT,
-                name + ": " + cases,
-                List.of(),
-                first);
+                guarantee, cases == 0 ? Validity.UNTRIED : Validity.KEPT, name + ": " + cases, List.of(), first);
     }
 }

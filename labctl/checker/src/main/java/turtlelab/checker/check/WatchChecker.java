@@ -70,8 +70,7 @@ final class WatchChecker {
         if (skipped.compacted() <= skipped.revision()) {
             collector.violation(
                     AnomalyKind.WRONG_CANCELLATION,
-                    "The watch at %s was canceled, though its revision was not compacted."
-                            .formatted(watch.member),
+                    "The watch at %s was canceled, though its revision was not compacted.".formatted(watch.member),
                     line);
         }
         watch.skipped.merge(skipped.revision(), skipped.compacted(), Math::max);
@@ -102,8 +101,7 @@ final class WatchChecker {
         if ((entry.deliveredBy & watch.bit) != 0) {
             problem = "reported twice that " + entry.change;
         } else if (entry.revision() < watch.revision) {
-            problem =
-                    "went back from revision %d to %d".formatted(watch.revision, entry.revision());
+            problem = "went back from revision %d to %d".formatted(watch.revision, entry.revision());
         } else if (entry.revision() == watch.revision && line != watch.line) {
             problem = "split revision %d across two responses".formatted(watch.revision);
         } else {
@@ -156,8 +154,7 @@ final class WatchChecker {
     private void checkDelivered(Watch watch, RevisionModel.Entry entry) {
         if (entry.revision() > watch.revision) {
             if (entry.revision() <= requiredRevision) {
-                collector.inconclusive(
-                        "the watch at " + watch.member + " did not reach the last revision");
+                collector.inconclusive("the watch at " + watch.member + " did not reach the last revision");
             }
         } else if ((entry.deliveredBy & watch.bit) == 0 && !watch.hasSkipped(entry.revision())) {
             collector.violation(

@@ -89,8 +89,9 @@ final class WatchReplayChecker {
                 }
                 last = change.revision();
             }
-            var known =
-                    changes.stream().filter(it -> it.revision() <= model.lastRevision()).toList();
+            var known = changes.stream()
+                    .filter(it -> it.revision() <= model.lastRevision())
+                    .toList();
             var due = due(last).toList();
             if (!due.stream().map(it -> it.change).toList().equals(known)) {
                 reportDifference(due, known);
@@ -102,22 +103,19 @@ final class WatchReplayChecker {
         }
 
         private Stream<RevisionModel.Entry> due(long upTo) {
-            return model.between(position, upTo).stream()
-                    .filter(it -> watch.covers(it.change.key()));
+            return model.between(position, upTo).stream().filter(it -> watch.covers(it.change.key()));
         }
 
         private void reportOutOfOrder(ObservedChange change, long last) {
             if (change.revision() < watch.revision()) {
                 events.violation(
                         AnomalyKind.EVENT_BEFORE_START,
-                        "A watch from revision %d reported that %s."
-                                .formatted(watch.revision(), change),
+                        "A watch from revision %d reported that %s.".formatted(watch.revision(), change),
                         line);
             } else {
                 events.violation(
                         AnomalyKind.EVENT_OUT_OF_ORDER,
-                        "A watch that had delivered revision %d reported that %s."
-                                .formatted(last, change),
+                        "A watch that had delivered revision %d reported that %s.".formatted(last, change),
                         line);
             }
         }

@@ -40,16 +40,13 @@ final class AnomalyInjector implements CheckClient {
 
     @Override
     public OpReply send(OpRequest request) {
-        var reply =
-                switch (request.verb()) {
-                    case GET -> read(request);
-                    case PUT -> put(request);
-                    case LOCK ->
-                            injects(Anomaly.DOUBLE_LOCK)
-                                    ? OpReply.at(revision.get(), false, List.of())
-                                    : delegate.send(request);
-                    default -> delegate.send(request);
-                };
+        var reply = switch (request.verb()) {
+            case GET -> read(request);
+            case PUT -> put(request);
+            case LOCK ->
+                injects(Anomaly.DOUBLE_LOCK) ? OpReply.at(revision.get(), false, List.of()) : delegate.send(request);
+            default -> delegate.send(request);
+        };
         revision.accumulateAndGet(reply.revision(), Math::max);
         return reply;
     }
@@ -80,14 +77,11 @@ final class AnomalyInjector implements CheckClient {
         if (request.lease() != 0 && injects(Anomaly.EARLY_LEASE_EXPIRY)) {
             delegate.send(OpRequest.withLease(OpRequest.Type.REVOKE, request.lease()));
         }
-        return injects(Anomaly.FAILED_WRITE_APPLIED)
-                ? OpReply.error(OpReply.Outcome.FAILED, "no connection")
-                : reply;
+        return injects(Anomaly.FAILED_WRITE_APPLIED) ? OpReply.error(OpReply.Outcome.FAILED, "no connection") : reply;
     }
 
     @Override
-    public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies)
-            throws InterruptedException {
+    public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies) throws InterruptedException {
         delegate.keepAliveAll(leases, replies);
     }
 
@@ -95,9 +89,8 @@ final class AnomalyInjector implements CheckClient {
     public void watch(WatchSpec spec, WatchListener listener) throws InterruptedException {
         delegate.watch(
                 spec,
-                (watch, reply) ->
-                        (!reply.changes().isEmpty() && injects(Anomaly.MISSING_EVENT))
-                                || listener.accept(watch, reply));
+                (watch, reply) -> (!reply.changes().isEmpty() && injects(Anomaly.MISSING_EVENT))
+                        || listener.accept(watch, reply));
     }
 
     @Override

@@ -68,7 +68,8 @@ public final class GrpcCheckClient implements CheckClient {
     }
 
     private static NettyChannelBuilder channelTo(ClientConfig config) {
-        return GrpcChannels.to(config.endpoints().getFirst(), config.credentials()).disableRetry();
+        return GrpcChannels.to(config.endpoints().getFirst(), config.credentials())
+                .disableRetry();
     }
 
     @Override
@@ -86,16 +87,12 @@ public final class GrpcCheckClient implements CheckClient {
                 channel.resetConnectBackoff(); // reconnect as soon as the member is back
                 return OpReply.error(OpReply.Outcome.FAILED, "no connection");
             }
-            var why =
-                    code == Status.Code.DEADLINE_EXCEEDED
-                            ? "timed out"
-                            : String.valueOf(e.getStatus().getDescription());
+            var why = code == Status.Code.DEADLINE_EXCEEDED
+                    ? "timed out"
+                    : String.valueOf(e.getStatus().getDescription());
             // Even "database space exceeded" may be returned for a write that was applied.
             return OpReply.error(
-                    OpReply.Rejection.of(why).isPresent()
-                            ? OpReply.Outcome.FAILED
-                            : OpReply.Outcome.UNKNOWN,
-                    why);
+                    OpReply.Rejection.of(why).isPresent() ? OpReply.Outcome.FAILED : OpReply.Outcome.UNKNOWN, why);
         }
     }
 
@@ -104,17 +101,14 @@ public final class GrpcCheckClient implements CheckClient {
         return switch (request.verb()) {
             case GET, SERIALIZABLE -> read(request);
             case PUT ->
-                    at(
-                            call(
-                                            KVGrpc.getPutMethod(),
-                                            prefix.put(request.writes().getFirst(), lease))
-                                    .getHeader(),
-                            true);
+                at(
+                        call(KVGrpc.getPutMethod(), prefix.put(request.writes().getFirst(), lease))
+                                .getHeader(),
+                        true);
             case DELETE -> {
-                var done =
-                        call(
-                                KVGrpc.getDeleteRangeMethod(),
-                                prefix.delete(request.writes().getFirst().key()));
+                var done = call(
+                        KVGrpc.getDeleteRangeMethod(),
+                        prefix.delete(request.writes().getFirst().key()));
                 yield at(done.getHeader(), done.getDeleted() > 0);
             }
             case TXN -> txn(request);
@@ -125,7 +119,8 @@ public final class GrpcCheckClient implements CheckClient {
             }
             case KEEPALIVE -> {
                 var once = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-                yield OpReply.ofLease(call(LeaseGrpc.getLeaseKeepAliveMethod(), once).getTTL());
+                yield OpReply.ofLease(
+                        call(LeaseGrpc.getLeaseKeepAliveMethod(), once).getTTL());
             }
             case REVOKE -> {
                 var revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
@@ -136,23 +131,21 @@ public final class GrpcCheckClient implements CheckClient {
             case REWRITE -> at(call(KVGrpc.getTxnMethod(), prefix.rewrite()).getHeader(), false);
             case READ_REWRITTEN -> readRewritten();
             case DELETE_REWRITTEN ->
-                    at(
-                            call(
-                                            KVGrpc.getDeleteRangeMethod(),
-                                            DeleteRangeRequest.newBuilder()
-                                                    .setKey(prefix.lastKey())
-                                                    .build())
-                                    .getHeader(),
-                            false);
+                at(
+                        call(
+                                        KVGrpc.getDeleteRangeMethod(),
+                                        DeleteRangeRequest.newBuilder()
+                                                .setKey(prefix.lastKey())
+                                                .build())
+                                .getHeader(),
+                        false);
             case DEFRAGMENT -> defragment();
         };
     }
 
     private OpReply lock(OpRequest request) {
         var lock =
-                LockRequest.newBuilder()
-                        .setName(prefix.key(request.lockName()))
-                        .setLease(request.lease());
+                LockRequest.newBuilder().setName(prefix.key(request.lockName())).setLease(request.lease());
         var limit = config.timeout().plusSeconds(request.ttl());
         return at(call(LockGrpc.getLockMethod(), lock.build(), limit).getHeader(), false);
     }
@@ -168,27 +161,21 @@ public final class GrpcCheckClient implements CheckClient {
     }
 
     private OpReply read(OpRequest request) {
-        var found =
-                call(KVGrpc.getRangeMethod(), prefix.range(request.reads().getFirst(), request));
+        var found = call(KVGrpc.getRangeMethod(), prefix.range(request.reads().getFirst(), request));
         return OpReply.at(found.getHeader().getRevision(), false, prefix.pairs(found));
     }
 
     private OpReply readRewritten() {
-        var found =
-                call(
-                        KVGrpc.getRangeMethod(),
-                        RangeRequest.newBuilder().setKey(prefix.lastKey()).build());
-        var seen =
-                found.getKvsList().stream()
-                        .map(it -> new OpReply.Pair("the last key", "", it.getModRevision()));
+        var found = call(
+                KVGrpc.getRangeMethod(),
+                RangeRequest.newBuilder().setKey(prefix.lastKey()).build());
+        var seen = found.getKvsList().stream().map(it -> new OpReply.Pair("the last key", "", it.getModRevision()));
         return OpReply.at(found.getHeader().getRevision(), false, seen.toList());
     }
 
     private OpReply txn(OpRequest request) {
         var done = call(KVGrpc.getTxnMethod(), prefix.txn(request));
-        var seen =
-                done.getResponsesList().stream()
-                        .flatMap(it -> prefix.pairs(it.getResponseRange()).stream());
+        var seen = done.getResponsesList().stream().flatMap(it -> prefix.pairs(it.getResponseRange()).stream());
         boolean wrote = done.getSucceeded() && !request.writes().isEmpty();
         return OpReply.at(done.getHeader().getRevision(), wrote, seen.toList());
     }
@@ -198,20 +185,15 @@ public final class GrpcCheckClient implements CheckClient {
     }
 
     @Override
-    public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies)
-            throws InterruptedException {
+    public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies) throws InterruptedException {
         int answered = 0;
         var why = "the stream ended";
         try {
-            var call =
-                    authenticated(
-                            channel,
-                            KEEPALIVE_STREAM_TIMEOUT,
-                            it ->
-                                    ClientCalls.blockingBidiStreamingCall(
-                                            it,
-                                            LeaseGrpc.getLeaseKeepAliveMethod(),
-                                            CallOptions.DEFAULT));
+            var call = authenticated(
+                    channel,
+                    KEEPALIVE_STREAM_TIMEOUT,
+                    it -> ClientCalls.blockingBidiStreamingCall(
+                            it, LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT));
             try {
                 for (long lease : leases) {
                     call.write(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
@@ -259,8 +241,7 @@ public final class GrpcCheckClient implements CheckClient {
 
     private Optional<StatusResponse> status() {
         try {
-            return Optional.of(
-                    call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()));
+            return Optional.of(call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()));
         } catch (StatusRuntimeException _) {
             return Optional.empty();
         }
@@ -271,8 +252,7 @@ public final class GrpcCheckClient implements CheckClient {
         try {
             var request = HashKVRequest.newBuilder().setRevision(revision).build();
             var sum = call(MaintenanceGrpc.getHashKVMethod(), request, HASH_TIMEOUT);
-            return Optional.of(
-                    new KvHash(sum.getCompactRevision(), Integer.toUnsignedLong(sum.getHash())));
+            return Optional.of(new KvHash(sum.getCompactRevision(), Integer.toUnsignedLong(sum.getHash())));
         } catch (StatusRuntimeException _) {
             return Optional.empty();
         }
@@ -284,16 +264,12 @@ public final class GrpcCheckClient implements CheckClient {
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) {
         return authenticated(
-                channel,
-                limit,
-                it -> ClientCalls.blockingUnaryCall(it, method, CallOptions.DEFAULT, request));
+                channel, limit, it -> ClientCalls.blockingUnaryCall(it, method, CallOptions.DEFAULT, request));
     }
 
     /** Only a request that was rejected for its token, and so not applied, is sent again. */
     private <T> T authenticated(Channel used, Duration limit, Function<Channel, T> call) {
-        var limited =
-                GrpcChannels.withDeadline(
-                        used, Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
+        var limited = GrpcChannels.withDeadline(used, Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
         return LoginInterceptor.callAs(config.credentials(), limited, call);
     }
 

@@ -18,10 +18,9 @@ final class GrpcWatchStream {
 
     private static final int MAX_PROGRESS_REQUESTS = 3;
     private static final long ALL_WATCHES = -1;
-    private static final WatchRequest PROGRESS =
-            WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                    .build();
+    private static final WatchRequest PROGRESS = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build();
 
     private final BlockingClientCall<WatchRequest, WatchResponse> call;
     private final PrefixCodec prefix;
@@ -31,9 +30,7 @@ final class GrpcWatchStream {
     private final Map<Long, Integer> numbers = new HashMap<>();
 
     GrpcWatchStream(Channel channel, PrefixCodec prefix, WatchSpec spec) {
-        this.call =
-                ClientCalls.blockingBidiStreamingCall(
-                        channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        this.call = ClientCalls.blockingBidiStreamingCall(channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
         this.prefix = prefix;
         this.spec = spec;
     }
@@ -44,9 +41,7 @@ final class GrpcWatchStream {
                 call.write(prefix.watch(spec.key(), spec.revision()));
             }
             int requests = spec.mode() == WatchSpec.Mode.PROGRESS ? MAX_PROGRESS_REQUESTS : 0;
-            for (var next = call.read();
-                    next != null && deliver(next, listener);
-                    next = call.read()) {
+            for (var next = call.read(); next != null && deliver(next, listener); next = call.read()) {
                 if (next.getWatchId() != ALL_WATCHES && requests-- > 0) {
                     call.write(PROGRESS);
                 }
@@ -57,8 +52,7 @@ final class GrpcWatchStream {
     }
 
     /** Returns whether to continue. */
-    private boolean deliver(WatchResponse response, CheckClient.WatchListener listener)
-            throws InterruptedException {
+    private boolean deliver(WatchResponse response, CheckClient.WatchListener listener) throws InterruptedException {
         if (response.getCreated()) {
             numbers.put(response.getWatchId(), numbers.size());
         }

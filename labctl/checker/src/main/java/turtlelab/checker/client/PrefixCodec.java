@@ -48,7 +48,10 @@ record PrefixCodec(String text) {
     }
 
     DeleteRangeRequest delete(String key) {
-        return DeleteRangeRequest.newBuilder().setKey(key(key)).setRangeEnd(rangeEnd(key)).build();
+        return DeleteRangeRequest.newBuilder()
+                .setKey(key(key))
+                .setRangeEnd(rangeEnd(key))
+                .build();
     }
 
     TxnRequest txn(OpRequest request) {
@@ -63,8 +66,7 @@ record PrefixCodec(String text) {
             txn.addSuccessBuilder().setRequestRange(range(key, request));
             txn.addFailureBuilder().setRequestRange(range(key, request));
         }
-        request.writes()
-                .forEach(it -> txn.addSuccessBuilder().setRequestPut(put(it, request.lease())));
+        request.writes().forEach(it -> txn.addSuccessBuilder().setRequestPut(put(it, request.lease())));
         return txn.build();
     }
 
@@ -76,10 +78,7 @@ record PrefixCodec(String text) {
     /** etcd refuses a put into a deleted range, unless that range has no end. */
     TxnRequest rewrite() {
         var txn = TxnRequest.newBuilder();
-        txn.addSuccessBuilder()
-                .getRequestDeleteRangeBuilder()
-                .setKey(lastKey())
-                .setRangeEnd(ByteString.fromHex("00"));
+        txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(lastKey()).setRangeEnd(ByteString.fromHex("00"));
         txn.addSuccessBuilder().getRequestPutBuilder().setKey(lastKey());
         return txn.build();
     }
@@ -95,12 +94,7 @@ record PrefixCodec(String text) {
 
     List<OpReply.Pair> pairs(RangeResponse found) {
         return found.getKvsList().stream()
-                .map(
-                        it ->
-                                new OpReply.Pair(
-                                        name(it),
-                                        it.getValue().toStringUtf8(),
-                                        it.getModRevision()))
+                .map(it -> new OpReply.Pair(name(it), it.getValue().toStringUtf8(), it.getModRevision()))
                 .toList();
     }
 
@@ -108,11 +102,7 @@ record PrefixCodec(String text) {
         var pair = event.getKv();
         long version = event.getType() == Event.EventType.DELETE ? 0 : pair.getVersion();
         return new ObservedChange(
-                pair.getModRevision(),
-                name(pair),
-                pair.getValue().toStringUtf8(),
-                version,
-                pair.getLease());
+                pair.getModRevision(), name(pair), pair.getValue().toStringUtf8(), version, pair.getLease());
     }
 
     private String name(KeyValue pair) {

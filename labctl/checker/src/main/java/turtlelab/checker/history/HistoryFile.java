@@ -16,11 +16,9 @@ public record HistoryFile(Path file) implements History {
 
     private static final int MAX_LINE_BYTES = 16 << 20;
     private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
-    private static final List<byte[]> BEGINS =
-            IntStream.rangeClosed(1, HistoryLine.Begin.FORMAT)
-                    .mapToObj(
-                            it -> "{\"is\":\"begin\",\"format\":%d,".formatted(it).getBytes(UTF_8))
-                    .toList();
+    private static final List<byte[]> BEGINS = IntStream.rangeClosed(1, HistoryLine.Begin.FORMAT)
+            .mapToObj(it -> "{\"is\":\"begin\",\"format\":%d,".formatted(it).getBytes(UTF_8))
+            .toList();
     private static final byte[] WATCH = "{\"is\":\"watch\"".getBytes(UTF_8);
     private static final byte[] OPERATION = "{\"is\":\"op\"".getBytes(UTF_8);
     private static final byte[] END = "{\"is\":\"end\"".getBytes(UTF_8);
@@ -65,9 +63,7 @@ public record HistoryFile(Path file) implements History {
             parser.finish();
             if (!ended) {
                 throw new CorruptException(
-                        file,
-                        number + 1,
-                        "the history is truncated here; only a complete one can be checked");
+                        file, number + 1, "the history is truncated here; only a complete one can be checked");
             }
         }
 
@@ -86,8 +82,7 @@ public record HistoryFile(Path file) implements History {
 
         private void processLine(int from, int to) throws IOException {
             if (++number == 1 && BEGINS.stream().noneMatch(it -> startsWith(from, to, it))) {
-                throw new CorruptException(
-                        file, 1, "not a history recorded by this version of `labctl check`");
+                throw new CorruptException(file, 1, "not a history recorded by this version of `labctl check`");
             }
             if (from == to) {
                 return;
@@ -100,15 +95,13 @@ public record HistoryFile(Path file) implements History {
                                 + " file as it was recorded");
             }
             ended = startsWith(from, to, END);
-            if (filter.accepts(
-                    number, startsWith(from, to, OPERATION) || startsWith(from, to, WATCH))) {
+            if (filter.accepts(number, startsWith(from, to, OPERATION) || startsWith(from, to, WATCH))) {
                 parser.add(number, text, from, to);
             }
         }
 
         private boolean startsWith(int from, int to, byte[] start) {
-            return to - from >= start.length
-                    && Arrays.equals(text, from, from + start.length, start, 0, start.length);
+            return to - from >= start.length && Arrays.equals(text, from, from + start.length, start, 0, start.length);
         }
     }
 }

@@ -22,8 +22,7 @@ final class HistoryJson {
         var empty = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
         return JsonMapper.builder()
                 .defaultPropertyInclusion(
-                        JsonInclude.Value.construct(
-                                JsonInclude.Include.NON_DEFAULT, JsonInclude.Include.ALWAYS))
+                        JsonInclude.Value.construct(JsonInclude.Include.NON_DEFAULT, JsonInclude.Include.ALWAYS))
                 .withConfigOverride(List.class, it -> it.setSetterInfo(empty))
                 .withConfigOverride(String.class, it -> it.setSetterInfo(empty))
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

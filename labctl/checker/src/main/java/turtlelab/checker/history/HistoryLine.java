@@ -58,8 +58,7 @@ public sealed interface HistoryLine {
     }
 
     /** A request, sent once. */
-    record Operation(
-            int client, String member, long at, long until, OpRequest request, OpReply reply)
+    record Operation(int client, String member, long at, long until, OpRequest request, OpReply reply)
             implements HistoryLine {
         @Override
         public String toString() {
@@ -90,8 +89,7 @@ public sealed interface HistoryLine {
     record Skipped(String member, long at, long revision, long compacted) implements HistoryLine {
         @Override
         public String toString() {
-            return "the watch at %s from revision %d: compacted at %d"
-                    .formatted(member, revision, compacted);
+            return "the watch at %s from revision %d: compacted at %d".formatted(member, revision, compacted);
         }
     }
 
@@ -100,8 +98,7 @@ public sealed interface HistoryLine {
      *
      * @param key a key, or a prefix if it is empty or ends in a slash
      */
-    record Watch(
-            String member, long at, long until, String key, long revision, List<WatchReply> replies)
+    record Watch(String member, long at, long until, String key, long revision, List<WatchReply> replies)
             implements HistoryLine {
 
         public boolean covers(String other) {
@@ -112,11 +109,7 @@ public sealed interface HistoryLine {
         @Override
         public String toString() {
             return "a client at %s: watch %s from revision %d: %s"
-                    .formatted(
-                            member,
-                            key.isEmpty() ? "all keys" : key,
-                            revision,
-                            WatchReply.summary(replies));
+                    .formatted(member, key.isEmpty() ? "all keys" : key, revision, WatchReply.summary(replies));
         }
     }
 
@@ -150,8 +143,7 @@ public sealed interface HistoryLine {
     }
 
     /** A member's KV hash of the history between two revisions. */
-    record Hash(String member, long at, long compacted, long revision, long hash)
-            implements HistoryLine {
+    record Hash(String member, long at, long compacted, long revision, long hash) implements HistoryLine {
         @Override
         public String toString() {
             return "%s: hash %d at revision %d".formatted(member, hash, revision);

@@ -48,11 +48,7 @@ final class HistoryParser {
 
     private void submit(int maxPending) throws HistoryFile.CorruptException {
         var bytes = text.toByteArray();
-        inFlight.add(
-                new Batch(
-                        numbers,
-                        CompletableFuture.supplyAsync(
-                                () -> parse(bytes), Thread::startVirtualThread)));
+        inFlight.add(new Batch(numbers, CompletableFuture.supplyAsync(() -> parse(bytes), Thread::startVirtualThread)));
         text.reset();
         numbers = new ArrayList<>();
         while (inFlight.size() > maxPending) {

@@ -18,9 +18,8 @@ public final class HistoryWriter implements Consumer<HistoryLine>, AutoCloseable
     /** Never overwrites a file. */
     public HistoryWriter(Path file) throws IOException {
         // Not a channel: interrupting one thread would close it for all.
-        out =
-                new BufferedOutputStream(
-                        new FileOutputStream(Files.createFile(file).toFile()), 1 << 16);
+        out = new BufferedOutputStream(
+                new FileOutputStream(Files.createFile(file).toFile()), 1 << 16);
     }
 
     @Override

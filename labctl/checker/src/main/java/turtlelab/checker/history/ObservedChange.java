@@ -13,7 +13,6 @@ public record ObservedChange(long revision, String key, String value, long versi
 
     @Override
     public String toString() {
-        return "revision %d %s"
-                .formatted(revision, deletes() ? "deletes " + key : "puts " + key + "=" + value);
+        return "revision %d %s".formatted(revision, deletes() ? "deletes " + key : "puts " + key + "=" + value);
     }
 }

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
  * @param ttl the lease's TTL in seconds; 0 if the lease is gone
  * @param why the error, if it did not succeed
  */
-public record OpReply(
-        Outcome outcome, long revision, boolean wrote, List<Pair> seen, long ttl, String why) {
+public record OpReply(Outcome outcome, long revision, boolean wrote, List<Pair> seen, long ttl, String why) {
 
     /** What the client knows about the effect of its request. */
     public enum Outcome {
@@ -85,13 +84,13 @@ public record OpReply(
             case FAILED -> "failed (" + why + ")";
             case UNKNOWN -> "unknown (" + why + ")";
             case OK ->
-                    revision == 0
-                            ? "TTL %d s".formatted(ttl)
-                            : "%s at revision %d%s"
-                                    .formatted(
-                                            wrote ? "written" : "returned",
-                                            revision,
-                                            seen.isEmpty() ? "" : " with " + seen);
+                revision == 0
+                        ? "TTL %d s".formatted(ttl)
+                        : "%s at revision %d%s"
+                                .formatted(
+                                        wrote ? "written" : "returned",
+                                        revision,
+                                        seen.isEmpty() ? "" : " with " + seen);
         };
     }
 }

@@ -103,8 +103,7 @@ public record OpRequest(
     }
 
     public static OpRequest lock(String name, long lease, long waitSeconds) {
-        return new OpRequest(
-                Type.LOCK, List.of(), List.of(), List.of(), lease, waitSeconds, 0, name);
+        return new OpRequest(Type.LOCK, List.of(), List.of(), List.of(), lease, waitSeconds, 0, name);
     }
 
     public static OpRequest compact(long revision) {
@@ -146,23 +145,19 @@ public record OpRequest(
     public String toString() {
         var parts = new ArrayList<String>();
         var get = verb == Type.SERIALIZABLE ? "serializable get " : "get ";
-        reads.forEach(
-                key -> parts.add(get + key + (revision == 0 ? "" : " at revision " + revision)));
-        guards.forEach(
-                it -> parts.add("if %s has mod revision %d".formatted(it.key(), it.revision())));
+        reads.forEach(key -> parts.add(get + key + (revision == 0 ? "" : " at revision " + revision)));
+        guards.forEach(it -> parts.add("if %s has mod revision %d".formatted(it.key(), it.revision())));
         writes.forEach(it -> parts.add(it.toString()));
-        var text =
-                switch (verb) {
-                    case GET, SERIALIZABLE, PUT, DELETE -> String.join(", ", parts);
-                    case TXN -> "txn " + String.join(", ", parts);
-                    case COMPACT -> "compact at revision " + revision;
-                    case REWRITE -> "txn delete from the last key on, put the last key";
-                    case READ_REWRITTEN -> "get the last key";
-                    case DELETE_REWRITTEN -> "delete the last key";
-                    case LOCK -> "acquire " + lockName();
-                    case GRANT, KEEPALIVE, REVOKE, DEFRAGMENT ->
-                            verb.name().toLowerCase(Locale.ROOT);
-                };
+        var text = switch (verb) {
+            case GET, SERIALIZABLE, PUT, DELETE -> String.join(", ", parts);
+            case TXN -> "txn " + String.join(", ", parts);
+            case COMPACT -> "compact at revision " + revision;
+            case REWRITE -> "txn delete from the last key on, put the last key";
+            case READ_REWRITTEN -> "get the last key";
+            case DELETE_REWRITTEN -> "delete the last key";
+            case LOCK -> "acquire " + lockName();
+            case GRANT, KEEPALIVE, REVOKE, DEFRAGMENT -> verb.name().toLowerCase(Locale.ROOT);
+        };
         return lease == 0 ? text : "%s (lease %x)".formatted(text, lease);
     }
 }

@@ -24,13 +24,11 @@ final class RunningChecksum {
     /** Whether the next line has the expected checksum. */
     boolean verify(byte[] text, int from, int to) {
         int suffix = to - LENGTH;
-        return suffix > from
-                && Arrays.equals(next(text, from, suffix), 0, LENGTH, text, suffix, to);
+        return suffix > from && Arrays.equals(next(text, from, suffix), 0, LENGTH, text, suffix, to);
     }
 
     private byte[] next(byte[] text, int from, int to) {
         sum.update(text, from, to - from);
-        return (",\"sum\":\"" + HexFormat.of().toHexDigits((int) sum.getValue()) + "\"}")
-                .getBytes(US_ASCII);
+        return (",\"sum\":\"" + HexFormat.of().toHexDigits((int) sum.getValue()) + "\"}").getBytes(US_ASCII);
     }
 }

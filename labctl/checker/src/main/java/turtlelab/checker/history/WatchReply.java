@@ -37,6 +37,7 @@ public record WatchReply(long at, List<ObservedChange> changes, long progress, l
         return changes.getFirst().revision() == changes.getLast().revision()
                 ? changes.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 : "events of revisions %d to %d"
-                        .formatted(changes.getFirst().revision(), changes.getLast().revision());
+                        .formatted(
+                                changes.getFirst().revision(), changes.getLast().revision());
     }
 }

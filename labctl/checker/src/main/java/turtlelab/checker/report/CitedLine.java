@@ -24,12 +24,11 @@ record CitedLine(int number, HistoryLine line) {
     }
 
     RunTimeline.Interval interval() {
-        long until =
-                switch (line) {
-                    case HistoryLine.Operation it -> it.until();
-                    case HistoryLine.Watch it -> it.until();
-                    default -> line.at();
-                };
+        long until = switch (line) {
+            case HistoryLine.Operation it -> it.until();
+            case HistoryLine.Watch it -> it.until();
+            default -> line.at();
+        };
         return new RunTimeline.Interval(label(), line.at(), until);
     }
 

@@ -35,19 +35,13 @@ public final class HtmlReport {
                 verdict.validity().name(),
                 verdict.validity(),
                 verdict.reason());
-        verdict.firstViolation()
-                .ifPresent(
-                        it -> {
-                            show("First violation", it);
-                            ReportTexts.knownBugs(verdict)
-                                    .ifPresent(hint -> add("<p>{}</p>", hint));
-                        });
+        verdict.firstViolation().ifPresent(it -> {
+            show("First violation", it);
+            ReportTexts.knownBugs(verdict).ifPresent(hint -> add("<p>{}</p>", hint));
+        });
         add("<h2>Run</h2><p>{}", timeline.title());
         timeline.origin().forEach(it -> add("<br>{}", it));
-        add(
-                "</p><h2>Timeline</h2><p>{}<br>{}</p>",
-                timeline.summary(),
-                timeline.longestUnavailability());
+        add("</p><h2>Timeline</h2><p>{}<br>{}</p>", timeline.summary(), timeline.longestUnavailability());
         draw(TimelineChart.of(verdict));
         add("<h2>Guarantees</h2><table>");
         for (var it : verdict.results()) {
@@ -76,11 +70,7 @@ public final class HtmlReport {
 
     private void show(String heading, Counterexample example) {
         var cited = CitedLine.in(verdict, example);
-        add(
-                "<section><h2>{}</h2><p>{} [{}]</p><ul>",
-                heading,
-                example.description(),
-                example.kind());
+        add("<section><h2>{}</h2><p>{} [{}]</p><ul>", heading, example.description(), example.kind());
         cited.forEach(it -> add("<li>{}", it));
         add("</ul>");
         draw(TimelineChart.around(cited, verdict.timeline()));
@@ -125,12 +115,11 @@ public final class HtmlReport {
         var parts = markup.split("\\{}", -1);
         for (int i = 0; i < values.length; i++) {
             page.append(parts[i])
-                    .append(
-                            values[i]
-                                    .toString()
-                                    .replace("&", "&amp;")
-                                    .replace("<", "&lt;")
-                                    .replace("'", "&#39;"));
+                    .append(values[i]
+                            .toString()
+                            .replace("&", "&amp;")
+                            .replace("<", "&lt;")
+                            .replace("'", "&#39;"));
         }
         page.append(parts[values.length]).append('\n');
     }

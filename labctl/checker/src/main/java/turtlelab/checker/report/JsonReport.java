@@ -16,38 +16,33 @@ public final class JsonReport {
 
     public static ObjectNode of(CheckVerdict verdict) {
         var timeline = verdict.timeline();
-        var json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("verdict", jsonName(verdict.validity()))
-                        .put("reason", verdict.reason())
-                        .put("seconds", timeline.length() / 1e9)
-                        .put("operations", timeline.operations())
-                        .put("unanswered", timeline.unsuccessful())
-                        .put("faults", timeline.faults().size())
-                        .put("elections", timeline.elections());
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("verdict", jsonName(verdict.validity()))
+                .put("reason", verdict.reason())
+                .put("seconds", timeline.length() / 1e9)
+                .put("operations", timeline.operations())
+                .put("unanswered", timeline.unsuccessful())
+                .put("faults", timeline.faults().size())
+                .put("elections", timeline.elections());
         addOrigin(timeline.begin(), json);
         addTimeline(timeline, json);
         var guarantees = json.putObject("promises");
         for (var result : verdict.results()) {
-            var guarantee =
-                    guarantees
-                            .putObject(jsonName(result.guarantee()))
-                            .put("standing", jsonName(result.validity()))
-                            .put("grounds", result.details());
+            var guarantee = guarantees
+                    .putObject(jsonName(result.guarantee()))
+                    .put("standing", jsonName(result.validity()))
+                    .put("grounds", result.details());
             add(verdict, result.violations(), guarantee.putArray("breaches"));
         }
-        verdict.firstViolation()
-                .ifPresent(it -> fill(verdict, it, json.putObject("firstViolation")));
+        verdict.firstViolation().ifPresent(it -> fill(verdict, it, json.putObject("firstViolation")));
         add(verdict, verdict.allowedAnomalies(), json.putArray("surprises"));
         return json;
     }
 
     private static void addOrigin(HistoryLine.Begin begin, ObjectNode json) {
         if (!begin.command().isEmpty()) {
-            json.put("started", begin.started())
-                    .put("seed", begin.seed())
-                    .put("command", begin.command());
+            json.put("started", begin.started()).put("seed", begin.seed()).put("command", begin.command());
             begin.versions().forEach(json.putArray("versions")::add);
         }
     }
@@ -65,8 +60,7 @@ public final class JsonReport {
                     .put("p99Millis", it.p99() / 1e6);
         }
         var faults = over.putArray("faults");
-        timeline.faults()
-                .forEach(it -> addInterval(it.from(), it.to(), faults).put("fault", it.name()));
+        timeline.faults().forEach(it -> addInterval(it.from(), it.to(), faults).put("fault", it.name()));
         var leaders = over.putArray("leaders");
         timeline.leaders()
                 .forEach(it -> addInterval(it.from(), it.to(), leaders).put("member", it.name()));

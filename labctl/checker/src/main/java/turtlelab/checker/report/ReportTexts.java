@@ -7,8 +7,7 @@ import turtlelab.checker.result.Counterexample;
 
 /** The sentences that the text and the HTML report share. */
 final class ReportTexts {
-    static final String CONSEQUENCES =
-            "These came after the members had diverged, and may follow from that:";
+    static final String CONSEQUENCES = "These came after the members had diverged, and may follow from that:";
 
     private ReportTexts() {}
 
@@ -17,8 +16,7 @@ final class ReportTexts {
         return verdict.timeline().title().contains("turtled")
                 ? Optional.empty()
                 : Optional.of(
-                        "The manual's page docs/guide/etcd-bugs.md lists known bugs of etcd by"
-                                + " these kinds.");
+                        "The manual's page docs/guide/etcd-bugs.md lists known bugs of etcd by" + " these kinds.");
     }
 
     static List<Counterexample> consequences(CheckVerdict verdict) {

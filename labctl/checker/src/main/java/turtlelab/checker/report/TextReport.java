@@ -26,7 +26,9 @@ public final class TextReport {
     public static List<String> of(CheckVerdict verdict, int width) {
         var report = new TextReport(verdict, width);
         report.write();
-        return report.lines.stream().map(it -> Printable.line(it).stripTrailing()).toList();
+        return report.lines.stream()
+                .map(it -> Printable.line(it).stripTrailing())
+                .toList();
     }
 
     private void write() {
@@ -38,21 +40,15 @@ public final class TextReport {
         lines.add("");
         draw(TimelineChart.of(verdict));
         lines.add("");
-        int column =
-                verdict.results().stream()
-                                .mapToInt(it -> it.validity().toString().length())
-                                .max()
-                                .orElse(0)
-                        + 2;
+        int column = verdict.results().stream()
+                        .mapToInt(it -> it.validity().toString().length())
+                        .max()
+                        .orElse(0)
+                + 2;
         verdict.results()
-                .forEach(
-                        it ->
-                                addWrapped(
-                                        padded(it.validity().toString(), column),
-                                        "%s (%s)"
-                                                .formatted(
-                                                        it.guarantee().description(),
-                                                        it.details())));
+                .forEach(it -> addWrapped(
+                        padded(it.validity().toString(), column),
+                        "%s (%s)".formatted(it.guarantee().description(), it.details())));
         listViolations();
         for (var allowed : verdict.allowedAnomalies()) {
             lines.add("");
@@ -71,10 +67,9 @@ public final class TextReport {
 
     private void listViolations() {
         for (var result : verdict.results()) {
-            var own =
-                    result.violations().stream()
-                            .filter(it -> !verdict.followsDivergence(it))
-                            .toList();
+            var own = result.violations().stream()
+                    .filter(it -> !verdict.followsDivergence(it))
+                    .toList();
             if (!own.isEmpty()) {
                 lines.add("");
                 addWrapped("Violated: ", result.guarantee().description());
@@ -97,33 +92,20 @@ public final class TextReport {
     }
 
     private void draw(TimelineChart chart) {
-        int labels =
-                Math.min(
-                        width / 3,
-                        chart.lanes().stream().mapToInt(it -> it.label().length()).max().orElse(0));
+        int labels = Math.min(
+                width / 3,
+                chart.lanes().stream().mapToInt(it -> it.label().length()).max().orElse(0));
         int columns = width - labels - 1;
-        chart.lanes()
-                .forEach(
-                        it ->
-                                lines.add(
-                                        padded(it.label(), labels)
-                                                + " "
-                                                + strip(chart, it, columns)));
+        chart.lanes().forEach(it -> lines.add(padded(it.label(), labels) + " " + strip(chart, it, columns)));
         var end = RunTimeline.seconds(chart.to());
-        lines.add(
-                " ".repeat(labels + 1)
-                        + padded(RunTimeline.seconds(chart.from()), columns - end.length())
-                        + end);
+        lines.add(" ".repeat(labels + 1) + padded(RunTimeline.seconds(chart.from()), columns - end.length()) + end);
     }
 
     private static String strip(TimelineChart chart, TimelineChart.Lane lane, int columns) {
         var strip = ".".repeat(columns).toCharArray();
         for (var bar : lane.bars()) {
             var interval = bar.interval();
-            int from =
-                    Math.min(
-                            columns - 1,
-                            (int) Math.round(chart.position(interval.from()) * columns));
+            int from = Math.min(columns - 1, (int) Math.round(chart.position(interval.from()) * columns));
             int to = Math.max(from + 1, (int) Math.round(chart.position(interval.to()) * columns));
             char symbol = symbol(lane.style(), bar.height());
             for (int i = from; i < to; i++) {
@@ -145,19 +127,14 @@ public final class TextReport {
 
     private void addWrapped(String prefix, String text) {
         int available = width - prefix.length();
-        var pieces =
-                Pattern.compile(
-                                "(?s)\\S.{0,%d}(?= |$)|\\S{1,%d}"
-                                        .formatted(available - 1, available))
-                        .matcher(text);
+        var pieces = Pattern.compile("(?s)\\S.{0,%d}(?= |$)|\\S{1,%d}".formatted(available - 1, available))
+                .matcher(text);
         for (var start = prefix; pieces.find(); start = " ".repeat(prefix.length())) {
             lines.add(start + pieces.group());
         }
     }
 
     private static String padded(String text, int length) {
-        return text.length() > length
-                ? text.substring(0, length - 1) + "…"
-                : text + " ".repeat(length - text.length());
+        return text.length() > length ? text.substring(0, length - 1) + "…" : text + " ".repeat(length - text.length());
     }
 }

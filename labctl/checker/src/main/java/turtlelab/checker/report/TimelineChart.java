@@ -34,7 +34,8 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
 
     record Lane(String label, Style style, List<Bar> bars) {
         static Lane of(String label, Style style, List<Interval> intervals) {
-            return new Lane(label, style, intervals.stream().map(it -> new Bar(it, 1)).toList());
+            return new Lane(
+                    label, style, intervals.stream().map(it -> new Bar(it, 1)).toList());
         }
     }
 
@@ -44,12 +45,11 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
         var lanes = new ArrayList<>(List.of(Lane.of("writes", Style.WRITES, timeline.writing())));
         lanes.addAll(measurements(timeline.samples()));
         lanes.addAll(leadersAndFaults(timeline, 0, timeline.length()));
-        var marks =
-                verdict.results().stream()
-                        .flatMap(it -> it.violations().stream())
-                        .flatMap(it -> CitedLine.in(verdict, it).stream())
-                        .map(CitedLine::interval)
-                        .toList();
+        var marks = verdict.results().stream()
+                .flatMap(it -> it.violations().stream())
+                .flatMap(it -> CitedLine.in(verdict, it).stream())
+                .map(CitedLine::interval)
+                .toList();
         if (!marks.isEmpty()) {
             lanes.add(Lane.of("violations", Style.EXHIBIT, marks));
         }
@@ -58,17 +58,10 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
 
     private static List<Lane> measurements(List<Sample> samples) {
         DoubleFunction<String> millis = it -> String.format(Locale.ROOT, "%.1f ms", it / 1e6);
-        DoubleFunction<String> percent =
-                it -> String.format(Locale.ROOT, "%.0f%%", Math.ceil(100 * it));
+        DoubleFunction<String> percent = it -> String.format(Locale.ROOT, "%.0f%%", Math.ceil(100 * it));
         return Stream.of(
-                        scaled(
-                                "p50",
-                                Style.LATENCY,
-                                values(samples, it -> (double) it.median(), millis)),
-                        scaled(
-                                "p99",
-                                Style.LATENCY,
-                                values(samples, it -> (double) it.p99(), millis)),
+                        scaled("p50", Style.LATENCY, values(samples, it -> (double) it.median(), millis)),
+                        scaled("p99", Style.LATENCY, values(samples, it -> (double) it.p99(), millis)),
                         scaled("errors", Style.ERRORS, values(samples, Sample::errorRate, percent)))
                 .flatMap(Optional::stream)
                 .toList();
@@ -80,10 +73,7 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
         for (var sample : samples) {
             double value = measure.applyAsDouble(sample);
             if (value > 0) {
-                bars.add(
-                        new Bar(
-                                new Interval(format.apply(value), sample.from(), sample.to()),
-                                value));
+                bars.add(new Bar(new Interval(format.apply(value), sample.from(), sample.to()), value));
             }
         }
         return bars;
@@ -93,18 +83,12 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
     private static Optional<Lane> scaled(String name, Style style, List<Bar> bars) {
         return bars.stream()
                 .max(Comparator.comparingDouble(Bar::height))
-                .map(
-                        top ->
-                                new Lane(
-                                        "%s, max %s".formatted(name, top.interval().name()),
-                                        style,
-                                        bars.stream()
-                                                .map(
-                                                        it ->
-                                                                new Bar(
-                                                                        it.interval(),
-                                                                        it.height() / top.height()))
-                                                .toList()));
+                .map(top -> new Lane(
+                        "%s, max %s".formatted(name, top.interval().name()),
+                        style,
+                        bars.stream()
+                                .map(it -> new Bar(it.interval(), it.height() / top.height()))
+                                .toList()));
     }
 
     /** The period around these lines, with its leaders and faults. */
@@ -121,17 +105,14 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
         var lanes = new ArrayList<Lane>();
         new TreeMap<>(byName(timeline.leaders(), from, to))
                 .forEach((name, terms) -> lanes.add(Lane.of(name + " leads", Style.LEADER, terms)));
-        byName(timeline.faults(), from, to)
-                .forEach((name, times) -> lanes.add(Lane.of(name, Style.FAULT, times)));
+        byName(timeline.faults(), from, to).forEach((name, times) -> lanes.add(Lane.of(name, Style.FAULT, times)));
         return lanes;
     }
 
     private static Map<String, List<Interval>> byName(List<Interval> all, long from, long to) {
         return all.stream()
                 .filter(it -> it.to() >= from && it.from() <= to)
-                .collect(
-                        Collectors.groupingBy(
-                                Interval::name, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(Interval::name, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** The position of a time on the axis, from 0 to 1. */

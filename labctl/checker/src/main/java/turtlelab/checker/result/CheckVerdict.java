@@ -33,14 +33,11 @@ public record CheckVerdict(
     /** The explanation that follows the verdict. */
     public String reason() {
         return switch (worst()) {
-            case BROKEN ->
-                    "A guarantee was violated: a correct cluster cannot return these responses.";
-            case UNPROVED, UNTRIED ->
-                    "No violation was found, but not every guarantee could be checked.";
+            case BROKEN -> "A guarantee was violated: a correct cluster cannot return these responses.";
+            case UNPROVED, UNTRIED -> "No violation was found, but not every guarantee could be checked.";
             case KEPT -> {
                 if (faultsIneffective()) {
-                    yield "The faults had no effect: no election and no failed request. Try"
-                            + " stronger ones.";
+                    yield "The faults had no effect: no election and no failed request. Try" + " stronger ones.";
                 }
                 yield timeline.faults().isEmpty()
                         ? "No violation was found, but no faults were injected."
@@ -62,10 +59,8 @@ public record CheckVerdict(
                 && example.kind() != AnomalyKind.CRASH
                 && results.stream()
                         .flatMap(it -> it.violations().stream())
-                        .anyMatch(
-                                it ->
-                                        it.kind() == AnomalyKind.DIVERGING_MEMBERS
-                                                && it.lastLine() <= example.lastLine());
+                        .anyMatch(it ->
+                                it.kind() == AnomalyKind.DIVERGING_MEMBERS && it.lastLine() <= example.lastLine());
     }
 
     private boolean faultsIneffective() {

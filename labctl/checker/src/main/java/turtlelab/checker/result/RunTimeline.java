@@ -52,18 +52,14 @@ public record RunTimeline(
 
     /** The longest time without a served read, and without a served write, in one line. */
     public String longestUnavailability() {
-        var each =
-                outages.stream()
-                        .map(
-                                it ->
-                                        String.format(
-                                                Locale.ROOT,
-                                                "%s %.1f s, from %.1f s",
-                                                it.name(),
-                                                (it.to() - it.from()) / 1e9,
-                                                it.from() / 1e9));
-        return "Longest unavailability: %s."
-                .formatted(outages.isEmpty() ? "none" : String.join("; ", each.toList()));
+        var each = outages.stream()
+                .map(it -> String.format(
+                        Locale.ROOT,
+                        "%s %.1f s, from %.1f s",
+                        it.name(),
+                        (it.to() - it.from()) / 1e9,
+                        it.from() / 1e9));
+        return "Longest unavailability: %s.".formatted(outages.isEmpty() ? "none" : String.join("; ", each.toList()));
     }
 
     public int elections() {
@@ -73,12 +69,7 @@ public record RunTimeline(
     /** The totals, in one line. */
     public String summary() {
         return "Operations: %d in %d s, failed or unknown: %d. Faults: %d. Elections: %d."
-                .formatted(
-                        operations,
-                        length / 1_000_000_000,
-                        unsuccessful,
-                        faults.size(),
-                        elections());
+                .formatted(operations, length / 1_000_000_000, unsuccessful, faults.size(), elections());
     }
 
     /** Formats a history time for display. */

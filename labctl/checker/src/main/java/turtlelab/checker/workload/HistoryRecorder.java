@@ -53,10 +53,7 @@ public final class HistoryRecorder implements AutoCloseable {
      * @param leaseIds not from the plan's seed: a repeated run may meet the leases of the first
      */
     public HistoryRecorder(
-            List<CheckClient> members,
-            Consumer<HistoryLine> history,
-            Clock time,
-            RandomGenerator leaseIds) {
+            List<CheckClient> members, Consumer<HistoryLine> history, Clock time, RandomGenerator leaseIds) {
         this.members = members;
         this.time = time;
         this.sink = new HistorySink(history, time, leaseIds.nextLong(1, 1L << 48));
@@ -64,9 +61,8 @@ public final class HistoryRecorder implements AutoCloseable {
 
     public void begin(RecordingPlan plan) throws StartException, InterruptedException {
         long revision = requireEmptyPrefix();
-        var versions =
-                InParallel.map(
-                        members, it -> it.name() + " reports " + it.version().orElse("none"));
+        var versions = InParallel.map(
+                members, it -> it.name() + " reports " + it.version().orElse("none"));
         sink.begin(plan.firstLine(members.stream().map(CheckClient::name).toList(), versions));
         rewrites = plan.workloads().contains(Workload.REWRITE);
         var known = new KnownRevisions(revision);
@@ -94,17 +90,15 @@ public final class HistoryRecorder implements AutoCloseable {
             // Query all endpoints: by mistake, they may belong to different clusters.
             var found = InParallel.map(members, it -> it.send(OpRequest.get(ALL)));
             if (found.stream().anyMatch(it -> !it.seen().isEmpty())) {
-                throw new StartException(
-                        "there are keys under the prefix already: choose another prefix");
+                throw new StartException("there are keys under the prefix already: choose another prefix");
             }
             var response = found.stream().filter(OpReply::succeeded).findFirst();
             if (response.isPresent()) {
                 return response.get().revision();
             }
             if (deadline.isOver()) {
-                throw new StartException(
-                        "the cluster is unavailable (%s): make it healthy first"
-                                .formatted(found.getFirst().why()));
+                throw new StartException("the cluster is unavailable (%s): make it healthy first"
+                        .formatted(found.getFirst().why()));
             }
             time.pause(POLL_INTERVAL);
         }
@@ -112,24 +106,22 @@ public final class HistoryRecorder implements AutoCloseable {
 
     private static List<List<Workload>> workloadsByClient(RecordingPlan plan) {
         var shared = plan.workloads().stream().filter(Workload::isNonBlocking).toList();
-        var dedicated = plan.workloads().stream().filter(it -> !it.isNonBlocking()).map(List::of);
+        var dedicated =
+                plan.workloads().stream().filter(it -> !it.isNonBlocking()).map(List::of);
         var copies = Collections.nCopies(shared.isEmpty() ? 0 : plan.clients(), shared);
         return Stream.concat(copies.stream(), dedicated).toList();
     }
 
-    private void startClient(
-            OperationGenerator generator, List<Workload> workloads, RecordingPlan plan) {
+    private void startClient(OperationGenerator generator, List<Workload> workloads, RecordingPlan plan) {
         long start = plan.startOf(workloads.getFirst()).toNanos();
-        clients.start(
-                "client",
-                () -> {
-                    if (sink.now() < start || sink.exceeds(plan.rate())) {
-                        time.pause(POLL_INTERVAL);
-                    } else {
-                        generator.client().nextRound();
-                        generator.runOnce(workloads.get(generator.client().pick(workloads.size())));
-                    }
-                });
+        clients.start("client", () -> {
+            if (sink.now() < start || sink.exceeds(plan.rate())) {
+                time.pause(POLL_INTERVAL);
+            } else {
+                generator.client().nextRound();
+                generator.runOnce(workloads.get(generator.client().pick(workloads.size())));
+            }
+        });
     }
 
     public void processChanged(String member, boolean running) {
@@ -187,13 +179,11 @@ public final class HistoryRecorder implements AutoCloseable {
      * it prefers one that is ahead, since the others' revisions may be compacted there.
      */
     private long lastWrite(Deadline deadline) throws InterruptedException {
-        long delivered = watchers.stream().mapToLong(WatchRecorder::revision).max().orElse(0);
+        long delivered =
+                watchers.stream().mapToLong(WatchRecorder::revision).max().orElse(0);
         for (int attempt = 0; !deadline.isOver(); attempt++) {
-            var client =
-                    new RecordingClient(
-                            members.reversed().get(attempt % members.size()),
-                            sink,
-                            new SplittableRandom(0));
+            var client = new RecordingClient(
+                    members.reversed().get(attempt % members.size()), sink, new SplittableRandom(0));
             var reply = client.send(OpRequest.put(LAST_KEY, client.newValue(), 0));
             if (reply.succeeded() && (reply.revision() > delivered || attempt >= members.size())) {
                 return reply.revision();
@@ -210,10 +200,9 @@ public final class HistoryRecorder implements AutoCloseable {
         boolean isClean = watchers.isEmpty(); // never started, so existing keys are not ours
         for (var member : members) {
             isClean = isClean || member.send(OpRequest.delete(ALL)).succeeded();
-            rewrites =
-                    rewrites
-                            && !member.send(OpRequest.ofLastKey(OpRequest.Type.DELETE_REWRITTEN))
-                                    .succeeded();
+            rewrites = rewrites
+                    && !member.send(OpRequest.ofLastKey(OpRequest.Type.DELETE_REWRITTEN))
+                            .succeeded();
             member.close();
         }
     }

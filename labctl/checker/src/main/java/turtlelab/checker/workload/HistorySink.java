@@ -69,8 +69,7 @@ final class HistorySink {
 
     /** Whether the history has grown faster than by this many operations per second. */
     boolean exceeds(double rate) {
-        return (double) operations.get() + (double) replayedEvents.get() / EVENTS_PER_OPERATION
-                > rate * (now() / 1e9);
+        return (double) operations.get() + (double) replayedEvents.get() / EVENTS_PER_OPERATION > rate * (now() / 1e9);
     }
 
     long operations() {

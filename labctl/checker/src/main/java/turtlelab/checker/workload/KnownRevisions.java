@@ -39,13 +39,12 @@ final class KnownRevisions {
 
     /** A recent revision, one at the edge of the last compaction, or a future one. */
     long any(RecordingClient client) {
-        long revision =
-                switch (client.pick(6)) {
-                    case 0 -> compacted.get() - 1;
-                    case 1, 2 -> compacted.get();
-                    case 3 -> delivered.get() + 1 + client.pick(REACH);
-                    default -> recent(client);
-                };
+        long revision = switch (client.pick(6)) {
+            case 0 -> compacted.get() - 1;
+            case 1, 2 -> compacted.get();
+            case 3 -> delivered.get() + 1 + client.pick(REACH);
+            default -> recent(client);
+        };
         return revision < first ? Math.max(first, recent(client)) : revision;
     }
 }

@@ -52,8 +52,7 @@ record LeaseGenerator(RecordingClient client) {
         writeUnderLock("paused", SHORT_TTL, Duration.ofSeconds(2 * SHORT_TTL));
     }
 
-    private void writeUnderLock(String name, long ttl, Duration holdTime)
-            throws InterruptedException {
+    private void writeUnderLock(String name, long ttl, Duration holdTime) throws InterruptedException {
         long lease = client.newLease();
         if (!grant(lease, ttl)) {
             return;
@@ -62,11 +61,8 @@ record LeaseGenerator(RecordingClient client) {
         if (client.send(lock).succeeded()) {
             for (var token : client.send(OpRequest.get(lock.lockKey())).seen()) {
                 client.pause(holdTime);
-                client.send(
-                        OpRequest.txn(
-                                new Guard(token.key(), token.revision()),
-                                List.of(),
-                                new Write("fenced", client.newValue())));
+                client.send(OpRequest.txn(
+                        new Guard(token.key(), token.revision()), List.of(), new Write("fenced", client.newValue())));
             }
         }
         send(OpRequest.Type.REVOKE, lease);

@@ -24,11 +24,10 @@ record ManyLeasesGenerator(RecordingClient client, RecordingClient revoker) {
 
     void runOnce() throws InterruptedException {
         var wanted = LongStream.generate(client::newLease).limit(LEASES).boxed().toList();
-        var granted =
-                alive(
-                        wanted,
-                        client.sendAll(
-                                wanted.stream().map(it -> OpRequest.grant(it, TTL)).toList()));
+        var granted = alive(
+                wanted,
+                client.sendAll(
+                        wanted.stream().map(it -> OpRequest.grant(it, TTL)).toList()));
         if (!granted.isEmpty()) {
             revokeInTurn(alive(granted, keepAliveWhileProbing(granted)));
         }
@@ -49,9 +48,7 @@ record ManyLeasesGenerator(RecordingClient client, RecordingClient revoker) {
                 stream.cancel(true);
             }
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure
-                    ? failure
-                    : new IllegalStateException(e);
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
         }
     }
 

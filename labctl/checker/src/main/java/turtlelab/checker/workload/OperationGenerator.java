@@ -11,8 +11,7 @@ import turtlelab.checker.history.OpRequest.Write;
  *
  * @param neighbour a client of the next member
  */
-record OperationGenerator(
-        RecordingClient client, RecordingClient neighbour, KnownRevisions revisions) {
+record OperationGenerator(RecordingClient client, RecordingClient neighbour, KnownRevisions revisions) {
 
     /** Few keys, so that clients contend. */
     private static final int KEYS = 8;
@@ -67,11 +66,9 @@ record OperationGenerator(
     private void swap(String key, List<String> others) throws InterruptedException {
         var found = client.send(OpRequest.get(key));
         if (found.succeeded()) {
-            var guard =
-                    new Guard(key, found.seen().isEmpty() ? 0 : found.seen().getFirst().revision());
-            var writes =
-                    Stream.concat(Stream.of(key), others.stream())
-                            .map(it -> new Write(it, client.newValue()));
+            var guard = new Guard(
+                    key, found.seen().isEmpty() ? 0 : found.seen().getFirst().revision());
+            var writes = Stream.concat(Stream.of(key), others.stream()).map(it -> new Write(it, client.newValue()));
             client.send(OpRequest.txn(guard, others, writes.toArray(Write[]::new)));
         }
     }

@@ -43,8 +43,7 @@ final class RecordingClient {
     OpReply send(OpRequest request) throws InterruptedException {
         long at = sink.now();
         var reply = member.send(request);
-        sink.write(
-                new HistoryLine.Operation(number, member.name(), at, sink.now(), request, reply));
+        sink.write(new HistoryLine.Operation(number, member.name(), at, sink.now(), request, reply));
         if (reply.outcome() == OpReply.Outcome.UNKNOWN) {
             number = sink.newClient(); // the old client's request may stay in flight forever
         }
@@ -56,12 +55,10 @@ final class RecordingClient {
 
     /** Sends requests concurrently, each as a client of its own. */
     List<OpReply> sendAll(List<OpRequest> requests) throws InterruptedException {
-        return InParallel.map(
-                requests,
-                request -> {
-                    long at = sink.now();
-                    return recordAlone(request, at, member.send(request));
-                });
+        return InParallel.map(requests, request -> {
+            long at = sink.now();
+            return recordAlone(request, at, member.send(request));
+        });
     }
 
     /**
@@ -72,21 +69,13 @@ final class RecordingClient {
         long at = sink.now();
         member.keepAliveAll(
                 leases,
-                reply ->
-                        replies.add(
-                                recordAlone(
-                                        OpRequest.withLease(
-                                                OpRequest.Type.KEEPALIVE,
-                                                leases.get(replies.size())),
-                                        at,
-                                        reply)));
+                reply -> replies.add(recordAlone(
+                        OpRequest.withLease(OpRequest.Type.KEEPALIVE, leases.get(replies.size())), at, reply)));
         return replies;
     }
 
     private OpReply recordAlone(OpRequest request, long at, OpReply reply) {
-        sink.write(
-                new HistoryLine.Operation(
-                        sink.newClient(), member.name(), at, sink.now(), request, reply));
+        sink.write(new HistoryLine.Operation(sink.newClient(), member.name(), at, sink.now(), request, reply));
         return reply;
     }
 

@@ -14,8 +14,7 @@ import turtlelab.checker.history.HistoryLine;
  * @param length how long it is expected to run
  * @param recovery how soon after healing the cluster must accept writes again
  */
-public record RecordingPlan(
-        Origin origin, Set<Workload> workloads, int clients, Duration length, Duration recovery) {
+public record RecordingPlan(Origin origin, Set<Workload> workloads, int clients, Duration length, Duration recovery) {
 
     /** A long run is rate-limited to this many operations, which can be checked in 512 MB. */
     private static final double MAX_OPERATIONS = 1e6;
@@ -27,13 +26,7 @@ public record RecordingPlan(
      * @param seed of the request generators
      * @param program the recorder's name and version
      */
-    public record Origin(
-            String title,
-            boolean external,
-            Instant started,
-            long seed,
-            String command,
-            String program) {}
+    public record Origin(String title, boolean external, Instant started, long seed, String command, String program) {}
 
     /** The limit on total operations per second. */
     double rate() {

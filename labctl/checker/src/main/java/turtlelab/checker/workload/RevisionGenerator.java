@@ -32,12 +32,7 @@ record RevisionGenerator(RecordingClient client, KnownRevisions revisions) {
     void watchSlowly(String key) throws InterruptedException {
         client.pause(MAINTENANCE_INTERVAL);
         if (client.pick(5) == 0) {
-            var spec =
-                    new WatchSpec(
-                            key,
-                            revisions.delivered() + 1,
-                            WatchSpec.Mode.CONGESTED,
-                            SLOW_WATCH_LENGTH);
+            var spec = new WatchSpec(key, revisions.delivered() + 1, WatchSpec.Mode.CONGESTED, SLOW_WATCH_LENGTH);
             client.watch(spec, SLOW_WATCH_LENGTH.multipliedBy(2).dividedBy(3));
         }
     }

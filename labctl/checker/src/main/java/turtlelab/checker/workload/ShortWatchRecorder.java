@@ -36,9 +36,7 @@ final class ShortWatchRecorder implements CheckClient.WatchListener {
         member.watch(spec, this);
         long until = sink.now();
         for (var ofWatch : replies.values()) {
-            sink.write(
-                    new HistoryLine.Watch(
-                            member.name(), startedAt, until, spec.key(), spec.revision(), ofWatch));
+            sink.write(new HistoryLine.Watch(member.name(), startedAt, until, spec.key(), spec.revision(), ofWatch));
         }
     }
 

@@ -33,16 +33,14 @@ final class WatchRecorder {
 
     void watchOnce() throws InterruptedException {
         var spec = new WatchSpec("", revision.get() + 1, WatchSpec.Mode.PLAIN, WATCH_LENGTH);
-        member.watch(
-                spec,
-                (_, reply) -> {
-                    if (reply.compacted() > 0) {
-                        skipTo(reply.compacted());
-                    } else if (!reply.changes().isEmpty()) {
-                        recordEvents(reply.changes());
-                    }
-                    return reply.compacted() == 0;
-                });
+        member.watch(spec, (_, reply) -> {
+            if (reply.compacted() > 0) {
+                skipTo(reply.compacted());
+            } else if (!reply.changes().isEmpty()) {
+                recordEvents(reply.changes());
+            }
+            return reply.compacted() == 0;
+        });
         resumes = true;
         sink.pause(POLL_INTERVAL);
     }
@@ -50,9 +48,7 @@ final class WatchRecorder {
     /** Skips only what another watch has recorded: a gap in the history would look like a loss. */
     private void skipTo(long compacted) {
         if (compacted - 1 <= known.delivered()) {
-            sink.write(
-                    new HistoryLine.Skipped(
-                            member.name(), sink.now(), revision.get() + 1, compacted));
+            sink.write(new HistoryLine.Skipped(member.name(), sink.now(), revision.get() + 1, compacted));
             revision.accumulateAndGet(compacted - 1, Math::max);
         }
     }
@@ -79,9 +75,8 @@ final class WatchRecorder {
     /** Waits until the watch has delivered this revision, and records the member's hash. */
     void catchUp(long last, Deadline deadline) throws InterruptedException {
         if (revision.get() < last) {
-            var found =
-                    new RecordingClient(member, sink, new SplittableRandom(0))
-                            .send(OpRequest.get(HistoryRecorder.LAST_KEY));
+            var found = new RecordingClient(member, sink, new SplittableRandom(0))
+                    .send(OpRequest.get(HistoryRecorder.LAST_KEY));
             if (found.succeeded() && found.revision() < last) {
                 var _ = recordHash(found.revision()); // it has diverged, and will never get there
                 return;
@@ -93,14 +88,7 @@ final class WatchRecorder {
     private boolean recordHash(long upTo) {
         var hash = member.hash(upTo);
         hash.ifPresent(
-                it ->
-                        sink.write(
-                                new HistoryLine.Hash(
-                                        member.name(),
-                                        sink.now(),
-                                        it.compacted(),
-                                        upTo,
-                                        it.hash())));
+                it -> sink.write(new HistoryLine.Hash(member.name(), sink.now(), it.compacted(), upTo, it.hash())));
         return hash.isPresent();
     }
 }

@@ -7,12 +7,11 @@ import turtlelab.common.architecture.PackageLayers;
 
 /** The dependency rules of the checker's packages. */
 class ArchitectureTest implements LayeringRules {
-    private static final PackageLayers LAYERS =
-            PackageLayers.of(
-                    "turtlelab.checker.",
-                    List.of("workload", "check", "report"),
-                    List.of("client", "result"),
-                    List.of("history"));
+    private static final PackageLayers LAYERS = PackageLayers.of(
+            "turtlelab.checker.",
+            List.of("workload", "check", "report"),
+            List.of("client", "result"),
+            List.of("history"));
 
     @Override
     public PackageLayers layers() {

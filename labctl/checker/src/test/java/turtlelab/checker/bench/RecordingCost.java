@@ -26,36 +26,29 @@ final class RecordingCost {
 
     /** Takes a folder for the history, and the members' URLs. */
     public static void main(String[] args) throws Exception {
-        var members =
-                Stream.of(args)
-                        .skip(1)
-                        .<CheckClient>map(
-                                it ->
-                                        new GrpcCheckClient(
-                                                it,
-                                                ClientConfig.of(List.of(it), Duration.ofSeconds(5)),
-                                                "cost/"))
-                        .toList();
+        var members = Stream.of(args)
+                .skip(1)
+                .<CheckClient>map(
+                        it -> new GrpcCheckClient(it, ClientConfig.of(List.of(it), Duration.ofSeconds(5)), "cost/"))
+                .toList();
         var writes = new AtomicBoolean(true);
         var counts = new long[2];
         try (var history = new HistoryWriter(Path.of(args[0], "cost.jsonl"));
-                var recorder =
-                        new HistoryRecorder(
-                                members,
-                                line -> {
-                                    if (writes.get()) {
-                                        history.accept(line);
-                                    }
-                                },
-                                Clock.SYSTEM,
-                                new SplittableRandom(1))) {
-            recorder.begin(
-                    new RecordingPlan(
-                            new RecordingPlan.Origin("", true, Instant.EPOCH, 1, "", ""),
-                            Workload.defaults(),
-                            2,
-                            Duration.ZERO,
-                            Duration.ZERO));
+                var recorder = new HistoryRecorder(
+                        members,
+                        line -> {
+                            if (writes.get()) {
+                                history.accept(line);
+                            }
+                        },
+                        Clock.SYSTEM,
+                        new SplittableRandom(1))) {
+            recorder.begin(new RecordingPlan(
+                    new RecordingPlan.Origin("", true, Instant.EPOCH, 1, "", ""),
+                    Workload.defaults(),
+                    2,
+                    Duration.ZERO,
+                    Duration.ZERO));
             Clock.SYSTEM.pause(Duration.ofSeconds(SECONDS)); // JIT warm-up
             for (int second = 0; second < SECONDS; second++) {
                 writes.set(second % 2 == 0);

@@ -26,8 +26,7 @@ class CheckerTest {
     }
 
     private static OpRequest swap(String guarded, long revision) {
-        return OpRequest.txn(
-                new OpRequest.Guard(guarded, revision), List.of(), new OpRequest.Write("k", "two"));
+        return OpRequest.txn(new OpRequest.Guard(guarded, revision), List.of(), new OpRequest.Write("k", "two"));
     }
 
     private void queueTwo() {
@@ -70,8 +69,7 @@ class CheckerTest {
 
     @Test
     void aStaleSerializableReadIsAllowed() {
-        history.put(3, "k", "two")
-                .operation(OpRequest.serializable("k"), HistoryBuilder.found(2, "k", "one"));
+        history.put(3, "k", "two").operation(OpRequest.serializable("k"), HistoryBuilder.found(2, "k", "one"));
         assertThat(history.verdict().validity()).isEqualTo(Validity.KEPT);
         assertThat(history.verdict().allowedAnomalies()).hasSize(1);
     }
@@ -162,7 +160,8 @@ class CheckerTest {
 
     @Test
     void aRevocationOfUnknownOutcomeExcusesAnEarlyEnd() {
-        leased().operation(OpRequest.withLease(OpRequest.Type.REVOKE, 7), UNKNOWN).deleted(4, "l");
+        leased().operation(OpRequest.withLease(OpRequest.Type.REVOKE, 7), UNKNOWN)
+                .deleted(4, "l");
         assertThat(history.verdict().validity()).isEqualTo(Validity.KEPT);
     }
 
@@ -242,16 +241,9 @@ class CheckerTest {
         history.operation(OpRequest.ofLastKey(OpRequest.Type.REWRITE), nothing(3))
                 .put(4, "k", "two");
 
-        assertThat(
-                        history.operation(
-                                        read,
-                                        OpReply.at(
-                                                4,
-                                                false,
-                                                List.of(new OpReply.Pair("the last key", "", 3))))
-                                .violated())
+        assertThat(history.operation(read, OpReply.at(4, false, List.of(new OpReply.Pair("the last key", "", 3))))
+                        .violated())
                 .isEmpty();
-        assertThat(history.operation(read, nothing(4)).violated())
-                .containsExactly(Guarantee.WRITES);
+        assertThat(history.operation(read, nothing(4)).violated()).containsExactly(Guarantee.WRITES);
     }
 }

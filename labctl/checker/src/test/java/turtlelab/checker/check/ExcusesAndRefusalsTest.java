@@ -72,8 +72,7 @@ class ExcusesAndRefusalsTest {
         }
         assertThat(history.got(3, "l", "v").violated()).isEmpty();
 
-        assertThat(history.after(16_000).got(3, "l", "v").violated())
-                .containsExactly(Guarantee.EXPIRY);
+        assertThat(history.after(16_000).got(3, "l", "v").violated()).containsExactly(Guarantee.EXPIRY);
     }
 
     @Test
@@ -110,10 +109,7 @@ class ExcusesAndRefusalsTest {
         history.operation(txn, OpReply.Rejection.COMPACTED.reply())
                 .operation(OpRequest.put("y", "2", 0), OpReply.at(3, true, List.of()))
                 .delivered("a", new ObservedChange(3, "y", "2", 1, 0))
-                .delivered(
-                        "b",
-                        new ObservedChange(3, "x", "1", 1, 0),
-                        new ObservedChange(4, "y", "2", 1, 0));
+                .delivered("b", new ObservedChange(3, "x", "1", 1, 0), new ObservedChange(4, "y", "2", 1, 0));
 
         assertThat(history.verdict().results().stream().flatMap(it -> it.violations().stream()))
                 .extracting(Counterexample::kind)
@@ -127,9 +123,7 @@ class ExcusesAndRefusalsTest {
 
     @Test
     void aRepeatedLeaseIdIsRefused() {
-        assertRefused(
-                leased().operation(OpRequest.grant(7, 5), OpReply.ofLease(5)),
-                "lease 7 was already requested");
+        assertRefused(leased().operation(OpRequest.grant(7, 5), OpReply.ofLease(5)), "lease 7 was already requested");
     }
 
     @Test
@@ -139,8 +133,7 @@ class ExcusesAndRefusalsTest {
 
     @Test
     void timesFromTwoClocksAreRefused() {
-        history.then(
-                at -> new HistoryLine.Operation(1, "a", at, at - 1, OpRequest.get("k"), TIMEOUT));
+        history.then(at -> new HistoryLine.Operation(1, "a", at, at - 1, OpRequest.get("k"), TIMEOUT));
         assertRefused(history, "one clock");
     }
 

@@ -29,14 +29,15 @@ final class KeyMutations {
         history.reply(
                 read,
                 OpReply.at(
-                        reply.revision(), reply.wrote(), reply.seen().stream().skip(1).toList()));
+                        reply.revision(),
+                        reply.wrote(),
+                        reply.seen().stream().skip(1).toList()));
     }
 
     @Violates(guarantee = Guarantee.ANSWERS, kind = AnomalyKind.WRONG_READ)
     static void anOldReadReturnsAnotherRevision(HistoryEditor history) {
-        var read =
-                history.operation(
-                        it -> it.request().revision() > 0 && !it.reply().seen().isEmpty());
+        var read = history.operation(
+                it -> it.request().revision() > 0 && !it.reply().seen().isEmpty());
         history.request(read, read.request().atRevision(read.reply().revision()));
     }
 
@@ -48,7 +49,8 @@ final class KeyMutations {
 
     @Violates(guarantee = Guarantee.ANSWERS, kind = AnomalyKind.WRONG_COMPARISON)
     static void aFalseGuardHolds(HistoryEditor history) {
-        var txn = history.operation(it -> it.reply().wrote() && !it.request().guards().isEmpty());
+        var txn = history.operation(
+                it -> it.reply().wrote() && !it.request().guards().isEmpty());
         var guard = txn.request().guards().getFirst();
         history.request(
                 txn,
@@ -67,7 +69,8 @@ final class KeyMutations {
     @Violates(guarantee = Guarantee.WRITES, kind = AnomalyKind.LOST_WRITE)
     static void aWriteIsLost(HistoryEditor history) {
         long revision = put(history).reply().revision();
-        history.changes(all -> all.stream().filter(it -> it.revision() != revision).toList());
+        history.changes(
+                all -> all.stream().filter(it -> it.revision() != revision).toList());
     }
 
     @Violates(guarantee = Guarantee.WRITES, kind = AnomalyKind.FAILED_WRITE_APPLIED)
@@ -82,9 +85,8 @@ final class KeyMutations {
 
     @Violates(guarantee = Guarantee.WRITES, kind = AnomalyKind.REUSED_REVISION)
     static void twoDeletesShareARevision(HistoryEditor history) {
-        history.lines.add(
-                history.operation(
-                        it -> it.request().verb() == OpRequest.Type.DELETE && it.reply().wrote()));
+        history.lines.add(history.operation(
+                it -> it.request().verb() == OpRequest.Type.DELETE && it.reply().wrote()));
     }
 
     @Violates(guarantee = Guarantee.WRITES, kind = AnomalyKind.WRONG_LEASE)
@@ -109,10 +111,9 @@ final class KeyMutations {
     @Violates(guarantee = Guarantee.ORDER, kind = AnomalyKind.STALE_REVISION)
     static void aReadIsOlderThanAnEvent(HistoryEditor history) {
         var read = quietRead(history);
-        var event =
-                history.any(
-                        Events.class,
-                        it -> it.changes().getFirst().revision() == read.reply().revision() + 1);
+        var event = history.any(
+                Events.class,
+                it -> it.changes().getFirst().revision() == read.reply().revision() + 1);
         history.replace(event, new Events(event.member(), read.at() - 1, event.changes()));
     }
 
@@ -124,15 +125,10 @@ final class KeyMutations {
 
     @Violates(guarantee = Guarantee.ORDER, kind = AnomalyKind.STALE_REVISION)
     static void aKeyVanishesBeforeItsDeleteIsSent(HistoryEditor history) {
-        var delete =
-                history.operation(
-                        it ->
-                                it.request().verb() == OpRequest.Type.DELETE
-                                        && it.request().toString().contains("watched/"));
+        var delete = history.operation(it -> it.request().verb() == OpRequest.Type.DELETE
+                && it.request().toString().contains("watched/"));
         long late = delete.at() + 30 * SECOND;
-        history.replace(
-                delete,
-                new Operation(1, delete.member(), late, late + SECOND, delete.request(), TIMEOUT));
+        history.replace(delete, new Operation(1, delete.member(), late, late + SECOND, delete.request(), TIMEOUT));
     }
 
     @Violates(guarantee = Guarantee.ORDER, kind = AnomalyKind.STALE_REVISION)
@@ -146,8 +142,8 @@ final class KeyMutations {
         var late = history.operation(it -> it.reply().rejectedAs(Rejection.COMPACTED));
         history.reply(
                 late,
-                history.operation(
-                                it -> it.request().equals(late.request()) && it.reply().succeeded())
+                history.operation(it -> it.request().equals(late.request())
+                                && it.reply().succeeded())
                         .reply());
     }
 
@@ -160,23 +156,18 @@ final class KeyMutations {
     @Violates(guarantee = Guarantee.HASHES, kind = AnomalyKind.DIFFERENT_HASHES)
     static void aHashDiffers(HistoryEditor history) {
         var it = history.any(HistoryLine.Hash.class, _ -> true);
-        history.replace(
-                it,
-                new HistoryLine.Hash(
-                        it.member(), it.at(), it.compacted(), it.revision(), it.hash() + 1));
+        history.replace(it, new HistoryLine.Hash(it.member(), it.at(), it.compacted(), it.revision(), it.hash() + 1));
     }
 
     @Violates(guarantee = Guarantee.RECOVERY, kind = AnomalyKind.SLOW_RECOVERY)
     static void writesFailLongAfterHealing(HistoryEditor history) {
         long at = history.any(HistoryLine.Healed.class, _ -> true).at() + SECOND / 4;
-        history.lines.add(
-                new Operation(1, "turtle1", at, at + 1, OpRequest.put("k/1", "late", 0), TIMEOUT));
+        history.lines.add(new Operation(1, "turtle1", at, at + 1, OpRequest.put("k/1", "late", 0), TIMEOUT));
     }
 
     @Violates(guarantee = Guarantee.AVAILABILITY, kind = AnomalyKind.UNAVAILABLE)
     static void noReadIsServed(HistoryEditor history) {
-        history.all(Operation.class, KeyMutations::isQuietRead)
-                .forEach(it -> history.reply(it, TIMEOUT));
+        history.all(Operation.class, KeyMutations::isQuietRead).forEach(it -> history.reply(it, TIMEOUT));
     }
 
     @Violates(guarantee = Guarantee.AVAILABILITY, kind = AnomalyKind.UNAVAILABLE)
@@ -187,17 +178,13 @@ final class KeyMutations {
 
     @Violates(guarantee = Guarantee.CRASHES, kind = AnomalyKind.CRASH)
     static void aNodePanics(HistoryEditor history) {
-        history.lines.add(
-                new HistoryLine.Crash("turtle2", put(history).at(), List.of("panic: oh")));
+        history.lines.add(new HistoryLine.Crash("turtle2", put(history).at(), List.of("panic: oh")));
     }
 
     private static Operation put(HistoryEditor history) {
         var last = history.all(Operation.class, _ -> true).getLast();
         return history.operation(
-                it ->
-                        it.request().verb() == OpRequest.Type.PUT
-                                && it.reply().wrote()
-                                && !it.equals(last));
+                it -> it.request().verb() == OpRequest.Type.PUT && it.reply().wrote() && !it.equals(last));
     }
 
     private static Operation quietRead(HistoryEditor history) {

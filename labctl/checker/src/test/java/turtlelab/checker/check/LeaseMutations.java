@@ -48,28 +48,19 @@ final class LeaseMutations {
         long at = end.at() + SECOND;
         long lease = 1L << 60;
         history.lines.add(new HistoryLine.Leader("turtle1", at, 99));
-        history.lines.add(
-                new Operation(
-                        1, member, at, at + 1, OpRequest.grant(lease, 5), OpReply.ofLease(5)));
+        history.lines.add(new Operation(1, member, at, at + 1, OpRequest.grant(lease, 5), OpReply.ofLease(5)));
         for (int i = 0; i < servedSeconds; i++) {
             long sent = at + i * SECOND + 10;
             history.lines.add(
-                    new Operation(
-                            1,
-                            member,
-                            sent,
-                            sent + 1,
-                            OpRequest.grant(lease + 1 + i, 5),
-                            OpReply.ofLease(5)));
+                    new Operation(1, member, sent, sent + 1, OpRequest.grant(lease + 1 + i, 5), OpReply.ofLease(5)));
         }
-        history.lines.add(
-                new Operation(
-                        2,
-                        member,
-                        at + 2,
-                        at + 6 * SECOND,
-                        OpRequest.withLease(OpRequest.Type.KEEPALIVE, lease),
-                        OpReply.ofLease(0)));
+        history.lines.add(new Operation(
+                2,
+                member,
+                at + 2,
+                at + 6 * SECOND,
+                OpRequest.withLease(OpRequest.Type.KEEPALIVE, lease),
+                OpReply.ofLease(0)));
         history.lines.add(new HistoryLine.End(at + 7 * SECOND, ""));
     }
 
@@ -86,27 +77,24 @@ final class LeaseMutations {
     @Violates(guarantee = Guarantee.REVOCATION, kind = AnomalyKind.LEASE_USED_AFTER_END)
     static void aKeepaliveSucceedsAfterTheEnd(HistoryEditor history) {
         history.reply(
-                history.operation(
-                        it ->
-                                it.request().verb() == OpRequest.Type.KEEPALIVE
-                                        && it.reply().ttl() == 0),
+                history.operation(it -> it.request().verb() == OpRequest.Type.KEEPALIVE
+                        && it.reply().ttl() == 0),
                 OpReply.ofLease(TTL));
     }
 
     @Violates(guarantee = Guarantee.REVOCATION, kind = AnomalyKind.LEASE_USED_AFTER_END)
     static void aLeaseIsRevokedTwice(HistoryEditor history) {
         var it = history.operation(one -> one.request().verb() == OpRequest.Type.REVOKE);
-        history.lines.add(
-                new Operation(
-                        1, it.member(), it.until() + 1, it.until() + 2, it.request(), it.reply()));
+        history.lines.add(new Operation(1, it.member(), it.until() + 1, it.until() + 2, it.request(), it.reply()));
     }
 
     @Violates(guarantee = Guarantee.REVOCATION, kind = AnomalyKind.KEY_OUTLIVES_LEASE)
     static void aKeySurvivesARevoke(HistoryEditor history) {
         var put = history.operation(it -> it.reply().rejectedAs(Rejection.LEASE_NOT_FOUND));
         var key = "revoked/b" + put.request().lease();
-        history.changes(
-                all -> all.stream().filter(it -> !(it.deletes() && it.key().equals(key))).toList());
+        history.changes(all -> all.stream()
+                .filter(it -> !(it.deletes() && it.key().equals(key)))
+                .toList());
     }
 
     @Violates(guarantee = Guarantee.LOCKS, kind = AnomalyKind.LOCK_OUT_OF_TURN)
@@ -118,7 +106,8 @@ final class LeaseMutations {
     @Violates(guarantee = Guarantee.LOCKS, kind = AnomalyKind.LOCK_WITHOUT_LEASE)
     static void aLockIsGrantedAfterItsLeaseEnded(HistoryEditor history) {
         var lock = history.operation(it -> it.request().verb() == OpRequest.Type.LOCK);
-        history.reply(lock, history.related(lock, OpRequest.Type.REVOKE).getFirst().reply());
+        history.reply(
+                lock, history.related(lock, OpRequest.Type.REVOKE).getFirst().reply());
     }
 
     @Violates(guarantee = Guarantee.LOCKS, kind = AnomalyKind.TWO_LOCK_HOLDERS)
@@ -128,9 +117,7 @@ final class LeaseMutations {
 
     @Violates(guarantee = Guarantee.LEASES, kind = AnomalyKind.EARLY_EXPIRY)
     static void aHoldersLeaseEndsEarly(HistoryEditor history) {
-        history.lines.removeAll(
-                history.related(
-                        history.operation(locks(history)::contains), OpRequest.Type.REVOKE));
+        history.lines.removeAll(history.related(history.operation(locks(history)::contains), OpRequest.Type.REVOKE));
     }
 
     /** In pairs: a holder, then its waiter. */
@@ -139,7 +126,7 @@ final class LeaseMutations {
     }
 
     private static Operation renewal(HistoryEditor history) {
-        return history.operation(
-                it -> it.request().verb() == OpRequest.Type.KEEPALIVE && it.reply().ttl() > 0);
+        return history.operation(it ->
+                it.request().verb() == OpRequest.Type.KEEPALIVE && it.reply().ttl() > 0);
     }
 }

@@ -22,10 +22,9 @@ import turtlelab.checker.result.Validity;
 
 /** Seeded tests that valid histories pass, and that each illegal change to one is detected. */
 class MutatedHistoriesTest {
-    private static final List<List<HistoryLine>> VALID =
-            IntStream.range(0, Integer.getInteger("mutation.seeds", 12))
-                    .mapToObj(EpisodeGenerator::generate)
-                    .toList();
+    private static final List<List<HistoryLine>> VALID = IntStream.range(0, Integer.getInteger("mutation.seeds", 12))
+            .mapToObj(EpisodeGenerator::generate)
+            .toList();
 
     static Stream<Method> mutations() {
         return Stream.of(KeyMutations.class, WatchMutations.class, LeaseMutations.class)
@@ -51,10 +50,9 @@ class MutatedHistoriesTest {
             var history = new HistoryEditor(VALID.get(seed), seed);
             mutation.invoke(null, history);
 
-            var found =
-                    history.verdict().results().stream()
-                            .filter(it -> it.guarantee() == expected.guarantee())
-                            .flatMap(it -> it.violations().stream());
+            var found = history.verdict().results().stream()
+                    .filter(it -> it.guarantee() == expected.guarantee())
+                    .flatMap(it -> it.violations().stream());
 
             assertThat(found.map(Counterexample::kind))
                     .as("%s, seed %d", mutation.getName(), seed)
@@ -76,13 +74,8 @@ class MutatedHistoriesTest {
             var history = new HistoryEditor(VALID.get(seed), seed);
             for (int i = 0; i < 20; i++) {
                 // The first write after healing decides about recovery.
-                var operation =
-                        history.operation(
-                                it ->
-                                        it.reply().served()
-                                                && !it.request()
-                                                        .toString()
-                                                        .startsWith("put healed"));
+                var operation = history.operation(
+                        it -> it.reply().served() && !it.request().toString().startsWith("put healed"));
                 history.reply(operation, OpReply.error(OpReply.Outcome.UNKNOWN, "timed out"));
             }
             assertThat(history.verdict().results())

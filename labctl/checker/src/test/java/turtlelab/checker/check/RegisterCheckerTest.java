@@ -20,7 +20,8 @@ class RegisterCheckerTest {
         var random = new SplittableRandom(1);
         int legal = 0;
         for (int round = 0; round < 5000; round++) {
-            var operations = IntStream.range(0, 7).mapToObj(i -> operation(i, random)).toList();
+            var operations =
+                    IntStream.range(0, 7).mapToObj(i -> operation(i, random)).toList();
             var rule = new RegisterChecker();
             operations.forEach(it -> rule.accept(it, 1));
             boolean kept = rule.result().validity() == Validity.KEPT;
@@ -35,12 +36,7 @@ class RegisterCheckerTest {
         long until = at + random.nextLong(20);
         return number < 3
                 ? new HistoryLine.Operation(
-                        number,
-                        "a",
-                        at,
-                        until,
-                        OpRequest.put("k", "v" + number, 0),
-                        OpReply.at(1, true, List.of()))
+                        number, "a", at, until, OpRequest.put("k", "v" + number, 0), OpReply.at(1, true, List.of()))
                 : new HistoryLine.Operation(
                         number,
                         "a",

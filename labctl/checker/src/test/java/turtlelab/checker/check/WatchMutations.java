@@ -69,13 +69,7 @@ final class WatchMutations {
     static void aWatchFromTheCompactedRevisionIsCanceled(HistoryEditor history) {
         history.replies(
                 watch(history),
-                it ->
-                        it.addFirst(
-                                new WatchReply(
-                                        it.getFirst().at(),
-                                        List.of(),
-                                        0,
-                                        revision(it.getFirst()))));
+                it -> it.addFirst(new WatchReply(it.getFirst().at(), List.of(), 0, revision(it.getFirst()))));
     }
 
     @Violates(guarantee = Guarantee.PROGRESS, kind = AnomalyKind.EARLY_PROGRESS)
@@ -86,8 +80,7 @@ final class WatchMutations {
     @Violates(guarantee = Guarantee.PROGRESS, kind = AnomalyKind.STALE_PROGRESS)
     static void progressGoesBack(HistoryEditor history) {
         history.replies(
-                watch(history),
-                it -> it.add(new WatchReply(it.getLast().at(), List.of(), revision(it.get(1)), 0)));
+                watch(history), it -> it.add(new WatchReply(it.getLast().at(), List.of(), revision(it.get(1)), 0)));
     }
 
     private static WatchReply madeUp(WatchReply near, long offset) {

@@ -82,7 +82,6 @@ class HistoryFileTest {
 
     @Test
     void aHistoryIsNeverOverwritten() {
-        assertThatThrownBy(() -> new HistoryWriter(file))
-                .isInstanceOf(FileAlreadyExistsException.class);
+        assertThatThrownBy(() -> new HistoryWriter(file)).isInstanceOf(FileAlreadyExistsException.class);
     }
 }

@@ -12,14 +12,13 @@ import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.result.CheckVerdict;
 
 class ReportsTest {
-    private final CheckVerdict verdict =
-            new HistoryBuilder()
-                    .then(at -> new HistoryLine.Leader("a", at, 1))
-                    .then(at -> new HistoryLine.Injected(1, at, "<script>\033[2J"))
-                    .put(2, "k", "<b>")
-                    .put(3, "k", "two")
-                    .got(2, "k", "<b>")
-                    .verdict();
+    private final CheckVerdict verdict = new HistoryBuilder()
+            .then(at -> new HistoryLine.Leader("a", at, 1))
+            .then(at -> new HistoryLine.Injected(1, at, "<script>\033[2J"))
+            .put(2, "k", "<b>")
+            .put(3, "k", "two")
+            .got(2, "k", "<b>")
+            .verdict();
 
     @Test
     void theTextNamesTheViolatedGuaranteeAndTheEvidence() {
@@ -63,10 +62,7 @@ class ReportsTest {
                         7,
                         "labctl check --seed=7",
                         List.of("a 3.4.23")));
-        history.after(1000)
-                .operation(
-                        OpRequest.put("k", "x", 0),
-                        OpReply.error(OpReply.Outcome.UNKNOWN, "timed out"));
+        history.after(1000).operation(OpRequest.put("k", "x", 0), OpReply.error(OpReply.Outcome.UNKNOWN, "timed out"));
         var run = history.after(2100).put(3, "k", "two").verdict();
 
         for (var report : List.of(String.join("\n", TextReport.of(run, 120)), HtmlReport.of(run))) {
@@ -83,8 +79,7 @@ class ReportsTest {
         var json = JsonReport.of(run);
         assertThat(json.at("/seed").asLong()).isEqualTo(7);
         assertThat(json.at("/longestUnavailability/writes").asDouble()).isEqualTo(3.0);
-        assertThat(json.at("/timeline/samples").findValuesAsText("errors"))
-                .containsExactly("0", "1", "0");
+        assertThat(json.at("/timeline/samples").findValuesAsText("errors")).containsExactly("0", "1", "0");
     }
 
     @Test
@@ -103,14 +98,13 @@ class ReportsTest {
 
     @Test
     void whatFollowsADivergenceIsListedBriefly() {
-        var diverged =
-                new HistoryBuilder()
-                        .operation(OpRequest.put("k", "one", 0), OpReply.at(2, true, List.of()))
-                        .delivered("a", new ObservedChange(2, "k", "one", 1, 0))
-                        .delivered("b", new ObservedChange(2, "k", "other", 1, 0))
-                        .operation(OpRequest.put("k", "two", 0), OpReply.at(3, true, List.of()))
-                        .got(2, "k", "one")
-                        .verdict();
+        var diverged = new HistoryBuilder()
+                .operation(OpRequest.put("k", "one", 0), OpReply.at(2, true, List.of()))
+                .delivered("a", new ObservedChange(2, "k", "one", 1, 0))
+                .delivered("b", new ObservedChange(2, "k", "other", 1, 0))
+                .operation(OpRequest.put("k", "two", 0), OpReply.at(3, true, List.of()))
+                .got(2, "k", "one")
+                .verdict();
 
         assertThat(String.join("\n", TextReport.of(diverged, 120)))
                 .containsSubsequence(

@@ -72,8 +72,7 @@ class OperationGeneratorTest {
         public void close() {}
     }
 
-    private static List<OpRequest> requests(Workload workload, long seed)
-            throws InterruptedException {
+    private static List<OpRequest> requests(Workload workload, long seed) throws InterruptedException {
         var member = new AcceptingMember();
         var sink = new HistorySink(_ -> {}, new NoWait(), 1);
         var client = new RecordingClient(member, sink, new SplittableRandom(seed));
@@ -98,9 +97,7 @@ class OperationGeneratorTest {
     @Test
     void exactlyTheDestructiveWorkloadsSendDestructiveRequests() throws Exception {
         for (var workload : Workload.expand(List.of(Workload.ALL))) {
-            assertThat(
-                            requests(workload, 1).stream()
-                                    .anyMatch(OperationGeneratorTest::isDestructive))
+            assertThat(requests(workload, 1).stream().anyMatch(OperationGeneratorTest::isDestructive))
                     .as("%s", workload)
                     .isEqualTo(workload.isDestructive());
         }

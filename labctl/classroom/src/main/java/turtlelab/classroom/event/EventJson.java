@@ -16,27 +16,21 @@ import turtlelab.common.text.Printable;
 
 /** A codec between events and JSON lines. */
 public final class EventJson {
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .addModule(new Jdk8Module())
-                    .defaultPropertyInclusion(
-                            JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
-                    .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
-                    .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .addModule(new Jdk8Module())
+            .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
+            .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+            .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
 
     private EventJson() {}
 
     public static String write(TimedEvent timedEvent) {
         try {
             var fields = JSON.writeValueAsString(timedEvent.event()).substring(1);
-            var head =
-                    "{\"type\":\""
-                            + type(timedEvent.event().getClass())
-                            + "\",\"at\":"
-                            + timedEvent.at();
+            var head = "{\"type\":\"" + type(timedEvent.event().getClass()) + "\",\"at\":" + timedEvent.at();
             return head + (fields.length() == 1 ? "" : ",") + Printable.escaped(fields);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("events are plain records", e);

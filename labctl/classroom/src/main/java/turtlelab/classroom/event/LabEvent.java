@@ -20,8 +20,7 @@ public sealed interface LabEvent {
      * @param warning says which safety rule a challenge has turned off
      */
     @JsonTypeName("lab")
-    record Lab(String engine, String driver, List<String> nodes, Optional<String> warning)
-            implements LabEvent {
+    record Lab(String engine, String driver, List<String> nodes, Optional<String> warning) implements LabEvent {
         public Lab(String engine, String driver, List<String> nodes) {
             this(engine, driver, nodes, Optional.empty());
         }
@@ -36,8 +35,7 @@ public sealed interface LabEvent {
 
     /** The Raft role that a node reports. */
     @JsonTypeName("role")
-    record Role(
-            String name, RaftRole role, long term, Optional<String> leader, Optional<String> vote)
+    record Role(String name, RaftRole role, long term, Optional<String> leader, Optional<String> vote)
             implements LabEvent {}
 
     /** A node's election timer, in milliseconds of lab time. */
@@ -51,8 +49,7 @@ public sealed interface LabEvent {
      * @param entries new or changed entries; they replace the log from the first of them on
      */
     @JsonTypeName("log")
-    record Log(String name, Optional<Long> last, long commit, long applied, List<Entry> entries)
-            implements LabEvent {}
+    record Log(String name, Optional<Long> last, long commit, long applied, List<Entry> entries) implements LabEvent {}
 
     /**
      * A Raft message; published again under the same number when its delivery state changes.
@@ -73,8 +70,9 @@ public sealed interface LabEvent {
             long sent,
             Optional<Long> arrives,
             Delivery fate,
+
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-                    Map<String, Long> fields)
+            Map<String, Long> fields)
             implements LabEvent {}
 
     /** A leader's view of the other members' logs; repeated each second while it leads. */
@@ -95,8 +93,7 @@ public sealed interface LabEvent {
      * @param leaderChanges since the node started
      */
     @JsonTypeName("metrics")
-    record Metrics(String name, Optional<Double> fsyncMillis, long leaderChanges, long dbBytes)
-            implements LabEvent {}
+    record Metrics(String name, Optional<Double> fsyncMillis, long leaderChanges, long dbBytes) implements LabEvent {}
 
     /** The cluster ID that a node reports, in hex. */
     @JsonTypeName("cluster")
@@ -120,8 +117,7 @@ public sealed interface LabEvent {
      * @param value its beginning; empty when the key was deleted
      */
     @JsonTypeName("key")
-    record Key(long revision, String key, Optional<String> value, boolean leased)
-            implements LabEvent {}
+    record Key(long revision, String key, Optional<String> value, boolean leased) implements LabEvent {}
 
     /** The number of changed keys that are not reported individually. */
     @JsonTypeName("unlisted")
@@ -206,8 +202,7 @@ public sealed interface LabEvent {
 
     /** The built-in lessons and incidents, and the names of the completed lessons. */
     @JsonTypeName("course")
-    record Course(List<CourseItem> lessons, List<CourseItem> incidents, List<String> finished)
-            implements LabEvent {}
+    record Course(List<CourseItem> lessons, List<CourseItem> incidents, List<String> finished) implements LabEvent {}
 
     /** A lesson or incident that can be started. */
     record CourseItem(String name, String title, String track, int minutes) {}
@@ -262,13 +257,7 @@ public sealed interface LabEvent {
     record Member(String id, String name, boolean learner, boolean started) {}
 
     /** A fault, of nodes or of links. */
-    record Fault(
-            int id,
-            String kind,
-            String words,
-            List<String> nodes,
-            List<Link> links,
-            Optional<Long> ends) {}
+    record Fault(int id, String kind, String words, List<String> nodes, List<Link> links, Optional<Long> ends) {}
 
     /** One direction between two nodes. */
     record Link(String from, String to) {}

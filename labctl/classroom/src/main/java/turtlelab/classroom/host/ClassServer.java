@@ -24,8 +24,7 @@ public final class ClassServer implements AutoCloseable {
     /** The port of a class that names none. */
     public static final int DEFAULT_PORT = 7381;
 
-    private static final Map<String, String> PAGES =
-            Map.of("/", "/host/index.html", "/seat", "/page/index.html");
+    private static final Map<String, String> PAGES = Map.of("/", "/host/index.html", "/seat", "/page/index.html");
 
     private final PageServer server;
     private final JoinCode code;
@@ -45,20 +44,11 @@ public final class ClassServer implements AutoCloseable {
         var joinCode = new JoinCode(code);
         this.code = joinCode;
         var site = new WebSite(PAGES, tls, publicUrl, Optional.of(seats::open));
-        server =
-                PageServer.start(
-                        where,
-                        site,
-                        PageServer.IDLE_TIMEOUT,
-                        routes -> {
-                            ViewBackend.register(routes, seats::open);
-                            routes.change(
-                                    "/present", (_, http) -> WebRoutes.sendJson(http, Map.of()));
-                            routes.enter(
-                                    "/join",
-                                    SeatMessage.MAX_BYTES,
-                                    (body, http) -> join(body, http, joinCode, seats));
-                        });
+        server = PageServer.start(where, site, PageServer.IDLE_TIMEOUT, routes -> {
+            ViewBackend.register(routes, seats::open);
+            routes.change("/present", (_, http) -> WebRoutes.sendJson(http, Map.of()));
+            routes.enter("/join", SeatMessage.MAX_BYTES, (body, http) -> join(body, http, joinCode, seats));
+        });
     }
 
     private static void join(JsonNode body, Context http, JoinCode code, SeatDirectory seats) {

@@ -9,12 +9,7 @@ import java.util.List;
  * @param lost acknowledged writes that are missing at the end
  */
 public record AttemptRecord(
-        IncidentAttempt shift,
-        long millis,
-        List<Outage> outages,
-        List<IncidentStep> steps,
-        State state,
-        int lost) {
+        IncidentAttempt shift, long millis, List<Outage> outages, List<IncidentStep> steps, State state, int lost) {
 
     /** The state of an attempt. */
     public enum State {

@@ -11,8 +11,7 @@ import java.util.function.UnaryOperator;
  * @param headline the pager's first line; names no node
  * @param hints from the vaguest to the most explicit
  */
-public record Incident(
-        String name, String headline, String pager, Par par, List<String> hints, Debrief debrief) {
+public record Incident(String name, String headline, String pager, Par par, List<String> hints, Debrief debrief) {
 
     /** The time and the number of mutating commands that cost no points. */
     public record Par(int minutes, int steps) {
@@ -40,11 +39,8 @@ public record Incident(
     public Incident expand(UnaryOperator<String> expand) {
         var symptoms = new ArrayList<Symptom>();
         for (var symptom : debrief.symptoms()) {
-            symptoms.add(
-                    new Symptom(
-                            expand.apply(symptom.command()),
-                            expand.apply(symptom.key()),
-                            expand.apply(symptom.shows())));
+            symptoms.add(new Symptom(
+                    expand.apply(symptom.command()), expand.apply(symptom.key()), expand.apply(symptom.shows())));
         }
         return new Incident(
                 name,

@@ -14,12 +14,7 @@ import java.util.stream.Stream;
  * @param incident its texts, expanded for this lab
  */
 public record IncidentAttempt(
-        String name,
-        Map<String, String> cast,
-        boolean blind,
-        long began,
-        List<Remark> remarks,
-        Incident incident) {
+        String name, Map<String, String> cast, boolean blind, long began, List<Remark> remarks, Incident incident) {
     /** An event, timed in milliseconds since the start. */
     public record Remark(long at, Kind kind, String text) {}
 
@@ -59,6 +54,9 @@ public record IncidentAttempt(
 
     /** The hints given so far. */
     public List<String> hints() {
-        return remarks.stream().filter(it -> it.kind() == Kind.HINT).map(Remark::text).toList();
+        return remarks.stream()
+                .filter(it -> it.kind() == Kind.HINT)
+                .map(Remark::text)
+                .toList();
     }
 }

@@ -32,13 +32,12 @@ public record IncidentScore(List<Cost> costs) {
         int hints = attempt.count(IncidentAttempt.Kind.HINT);
         int forced = (int) history.steps().stream().filter(IncidentStep::forces).count();
         boolean lost = history.lost() > 0 || attempt.count(IncidentAttempt.Kind.LOSS) > 0;
-        var costs =
-                Stream.of(
-                        new Cost(late / SECONDS_PER_POINT, late + " s without service after par"),
-                        new Cost(lost ? DATA_LOSS_COST : 0, "acknowledged writes were lost"),
-                        new Cost(extra * STEP_COST, plural(extra, "step") + " above par"),
-                        new Cost(hints * HINT_COST, plural(hints, "hint")),
-                        new Cost(forced * FORCE_COST, plural(forced, "command") + " with --force"));
+        var costs = Stream.of(
+                new Cost(late / SECONDS_PER_POINT, late + " s without service after par"),
+                new Cost(lost ? DATA_LOSS_COST : 0, "acknowledged writes were lost"),
+                new Cost(extra * STEP_COST, plural(extra, "step") + " above par"),
+                new Cost(hints * HINT_COST, plural(hints, "hint")),
+                new Cost(forced * FORCE_COST, plural(forced, "command") + " with --force"));
         return new IncidentScore(costs.filter(it -> it.points() > 0).toList());
     }
 

@@ -16,26 +16,24 @@ public record IncidentStep(
         long at,
         List<String> words,
         int exit,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-                String servedBy) {
+        String servedBy) {
     private static final int USAGE_ERROR = 1;
     private static final int REFUSED = 2;
-    private static final Pattern LAB_OPTION =
-            Pattern.compile("--(lab|seat|driver|engine)[= ]\\S+ ?");
+    private static final Pattern LAB_OPTION = Pattern.compile("--(lab|seat|driver|engine)[= ]\\S+ ?");
     private static final Pattern READ_ONLY_FLAG = Pattern.compile("-h|--help|--dry-run|--show");
-    private static final Pattern MUTATING =
-            Pattern.compile(
-                    "(up|down|start|stop|restart|kill|pause|resume|add|replace|join|fault"
-                        + " (add|heal|script)|certs (create|renew|revoke|invalidate|spoil))( .*)?",
-                    Pattern.DOTALL);
+    private static final Pattern MUTATING = Pattern.compile(
+            "(up|down|start|stop|restart|kill|pause|resume|add|replace|join|fault"
+                    + " (add|heal|script)|certs (create|renew|revoke|invalidate|spoil))( .*)?",
+            Pattern.DOTALL);
     private static final String WRITES =
             "put|del|txn|compaction|defrag|move-leader|make-mirror|set|setdir|mk|mkdir|rm|rmdir"
                     + "|update|updatedir|member (?:add|remove|update|promote)|alarm disarm"
                     + "|snapshot restore|lease (?:grant|revoke)";
 
     /** Matches the first etcdctl subcommand in a line; later arguments may be arbitrary keys. */
-    private static final Pattern CLIENT_COMMAND =
-            Pattern.compile("(?<!\\S)(?:get|ls|watch|(" + WRITES + "))(?!\\S)");
+    private static final Pattern CLIENT_COMMAND = Pattern.compile("(?<!\\S)(?:get|ls|watch|(" + WRITES + "))(?!\\S)");
 
     public IncidentStep {
         words = List.copyOf(words);
@@ -70,8 +68,7 @@ public record IncidentStep(
 
     /** Whether it overrides a guard. */
     public boolean forces() {
-        return changes()
-                && words.stream().anyMatch(it -> it.matches("(--|.*[:=])force(-.*|=true)?"));
+        return changes() && words.stream().anyMatch(it -> it.matches("(--|.*[:=])force(-.*|=true)?"));
     }
 
     /** Whether it reveals this symptom. */

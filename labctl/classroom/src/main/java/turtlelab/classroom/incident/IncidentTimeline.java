@@ -17,21 +17,13 @@ public record IncidentTimeline(AttemptRecord history) {
         var attempt = history.shift();
         var symptom = attempt.incident().debrief().symptoms().getFirst();
         var all = new ArrayList<Entry>();
-        all.add(
-                new Entry(
-                        0,
-                        "The pager rings. From now on `%s` shows the cause."
-                                .formatted(symptom.command())));
+        all.add(new Entry(0, "The pager rings. From now on `%s` shows the cause.".formatted(symptom.command())));
         history.outages().forEach(it -> all.addAll(of(it)));
         var first = firstSymptom();
         history.steps().forEach(it -> all.add(of(it, first.equals(Optional.of(it)))));
         attempt.remarks().forEach(it -> all.add(of(it)));
-        all.add(
-                new Entry(
-                        history.millis(),
-                        history.state() == AttemptRecord.State.GIVEN_UP
-                                ? "Given up."
-                                : "Finished."));
+        all.add(new Entry(
+                history.millis(), history.state() == AttemptRecord.State.GIVEN_UP ? "Given up." : "Finished."));
         return all.stream().sorted(Comparator.comparingLong(Entry::at)).toList();
     }
 
@@ -48,22 +40,16 @@ public record IncidentTimeline(AttemptRecord history) {
         long seconds = (outage.to() - outage.from()) / 1000;
         return outage.to() >= history.millis()
                 ? List.of(begins)
-                : List.of(
-                        begins,
-                        new Entry(outage.to(), "Writes are back after %d s.".formatted(seconds)));
+                : List.of(begins, new Entry(outage.to(), "Writes are back after %d s.".formatted(seconds)));
     }
 
     private static Entry of(IncidentStep step, boolean isFirstSymptom) {
         if (!step.servedBy().isEmpty()) {
             return new Entry(
-                    step.at(),
-                    "%s, served by %s [step]".formatted(step.words().getLast(), step.servedBy()));
+                    step.at(), "%s, served by %s [step]".formatted(step.words().getLast(), step.servedBy()));
         }
         var typed = Printable.line(String.join(" ", step.words()));
-        var shown =
-                typed.length() > MAX_COMMAND_LENGTH
-                        ? typed.substring(0, MAX_COMMAND_LENGTH) + "…"
-                        : typed;
+        var shown = typed.length() > MAX_COMMAND_LENGTH ? typed.substring(0, MAX_COMMAND_LENGTH) + "…" : typed;
         var mark = step.changes() ? " [step]" : isFirstSymptom ? " [first sign]" : "";
         return new Entry(step.at(), "labctl " + shown + mark);
     }

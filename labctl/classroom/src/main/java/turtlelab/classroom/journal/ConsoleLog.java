@@ -27,12 +27,8 @@ public final class ConsoleLog {
     }
 
     public synchronized void add(String kind, String text) {
-        lines.add(
-                new CommandConsole.Line(
-                        kind,
-                        text.length() > MAX_LINE_LENGTH
-                                ? text.substring(0, MAX_LINE_LENGTH) + "…"
-                                : text));
+        lines.add(new CommandConsole.Line(
+                kind, text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text));
         if (lines.size() > MAX_LINES) {
             lines.remove();
         }

@@ -38,8 +38,7 @@ public final class EventJournal implements EventFeed {
      * @param heartbeat the idle time after which a reader gets a heartbeat
      * @param sink receives every new event; must not block
      */
-    public EventJournal(
-            InstantSource wall, Clock time, Duration heartbeat, Consumer<TimedEvent> sink) {
+    public EventJournal(InstantSource wall, Clock time, Duration heartbeat, Consumer<TimedEvent> sink) {
         this.wall = wall;
         this.time = time;
         this.heartbeat = heartbeat;
@@ -52,10 +51,7 @@ public final class EventJournal implements EventFeed {
     public synchronized void restore(List<TimedEvent> earlier) {
         earlier.forEach(this::add);
         for (var name : view.nodes()) {
-            add(
-                    new TimedEvent(
-                            lastAt,
-                            new LabEvent.Node(name, LabEvent.Health.UNKNOWN, "not observed")));
+            add(new TimedEvent(lastAt, new LabEvent.Node(name, LabEvent.Health.UNKNOWN, "not observed")));
         }
         if (!earlier.isEmpty()) {
             add(new TimedEvent(lastAt, new LabEvent.Caption("Not observed.")));
@@ -141,8 +137,7 @@ public final class EventJournal implements EventFeed {
     private synchronized boolean awaitMore(long number) throws InterruptedException {
         lastRead = time.nanos();
         if (window.last() == number) {
-            TimeUnit.NANOSECONDS.timedWait(
-                    this, heartbeat.toNanos()); // a spurious wakeup is a heartbeat
+            TimeUnit.NANOSECONDS.timedWait(this, heartbeat.toNanos()); // a spurious wakeup is a heartbeat
         }
         return window.last() != number;
     }
@@ -156,10 +151,7 @@ public final class EventJournal implements EventFeed {
 
     private Frame frame(Kind kind, List<EventWindow.Line> lines) {
         var head = "{\"now\":" + Math.max(lastAt, wall.millis()) + ",\"events\":[";
-        var json =
-                lines.stream()
-                        .map(EventWindow.Line::json)
-                        .collect(Collectors.joining(",", head, "]}"));
+        var json = lines.stream().map(EventWindow.Line::json).collect(Collectors.joining(",", head, "]}"));
         return new Frame(epoch + "-" + window.last(), kind, json);
     }
 

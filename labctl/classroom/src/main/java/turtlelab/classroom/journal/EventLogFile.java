@@ -36,7 +36,9 @@ public final class EventLogFile implements Consumer<TimedEvent> {
         try {
             var text = new String(Files.readAllBytes(file), UTF_8);
             var events = text.lines().flatMap(it -> EventJson.read(it).stream()).toList();
-            long age = events.isEmpty() ? -1 : now.toEpochMilli() - events.getLast().at();
+            long age = events.isEmpty()
+                    ? -1
+                    : now.toEpochMilli() - events.getLast().at();
             return age >= 0 && age <= EventWindow.RETENTION.toMillis() ? events : List.of();
         } catch (IOException _) { // no file yet
             return List.of();
@@ -45,9 +47,7 @@ public final class EventLogFile implements Consumer<TimedEvent> {
 
     @Override
     public synchronized void accept(TimedEvent timed) {
-        if (!EventWindow.isSignificant(timed.event())
-                || isLearnerState(timed.event())
-                || namesKeys(timed.event())) {
+        if (!EventWindow.isSignificant(timed.event()) || isLearnerState(timed.event()) || namesKeys(timed.event())) {
             return;
         }
         view = view.with(timed.event());
@@ -64,9 +64,7 @@ public final class EventLogFile implements Consumer<TimedEvent> {
     }
 
     private static boolean isLearnerState(LabEvent event) {
-        return event instanceof LabEvent.Lesson
-                || event instanceof LabEvent.Course
-                || event instanceof LabEvent.Pager;
+        return event instanceof LabEvent.Lesson || event instanceof LabEvent.Course || event instanceof LabEvent.Pager;
     }
 
     private static boolean namesKeys(LabEvent event) {

@@ -40,8 +40,7 @@ final class EventWindow {
         lines.add(line);
         last++;
         size += line.json().length();
-        while (size > MAX_SIZE
-                || lines.getFirst().timed().at() < timed.at() - RETENTION.toMillis()) {
+        while (size > MAX_SIZE || lines.getFirst().timed().at() < timed.at() - RETENTION.toMillis()) {
             var oldest = lines.remove();
             size -= oldest.json().length();
             base = base.with(oldest.timed().event());
@@ -63,8 +62,8 @@ final class EventWindow {
     List<Line> snapshot() {
         var detail = newest(lines.reversed().stream());
         var older = lines.stream().limit(lines.size() - detail.size()).toList();
-        var significant =
-                newest(older.reversed().stream().filter(it -> isSignificant(it.timed().event())));
+        var significant = newest(
+                older.reversed().stream().filter(it -> isSignificant(it.timed().event())));
         int skipped = significant.isEmpty() ? older.size() : older.indexOf(significant.getFirst());
         var first = fold(base, older.subList(0, skipped));
         var logs = fold(first, older.subList(skipped, older.size())).events().stream();

@@ -49,26 +49,18 @@ public final class RunRecording implements AutoCloseable {
         try {
             var file = location.get();
             var events = List.of(timed.event());
-            if (channel == null
-                    || !file.equals(openFile)
-                    || Files.notExists(file)
-                    || channel.size() > MAX_BYTES) {
+            if (channel == null || !file.equals(openFile) || Files.notExists(file) || channel.size() > MAX_BYTES) {
                 close();
                 if (view.nodes().isEmpty() || !open(file)) {
                     return;
                 }
-                events =
-                        Stream.concat(
-                                        view.events().stream().filter(it -> isShown(it, view)),
-                                        events.stream())
-                                .toList();
+                events = Stream.concat(view.events().stream().filter(it -> isShown(it, view)), events.stream())
+                        .toList();
             }
             for (var event : events) {
                 // The leading newline terminates a line that a killed view left incomplete.
                 Objects.requireNonNull(channel)
-                        .write(
-                                UTF_8.encode(
-                                        "\n" + EventJson.write(new TimedEvent(timed.at(), event))));
+                        .write(UTF_8.encode("\n" + EventJson.write(new TimedEvent(timed.at(), event))));
             }
         } catch (IOException | OverlappingFileLockException _) {
             close(); // the lab is being taken down, or its disk is full
@@ -76,13 +68,8 @@ public final class RunRecording implements AutoCloseable {
     }
 
     private boolean open(Path file) throws IOException {
-        var ownerOnly =
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        var opened =
-                FileChannel.open(
-                        file,
-                        Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-                        ownerOnly);
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        var opened = FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), ownerOnly);
         channel = opened;
         openFile = file;
         if (opened.tryLock() == null) {
@@ -103,12 +90,7 @@ public final class RunRecording implements AutoCloseable {
         }
         return switch (event) {
             case LabEvent.Message _ -> view.rate() < 1;
-            case LabEvent.Patience _,
-                    LabEvent.Flow _,
-                    LabEvent.Metrics _,
-                    LabEvent.Course _,
-                    LabEvent.Pager _ ->
-                    false;
+            case LabEvent.Patience _, LabEvent.Flow _, LabEvent.Metrics _, LabEvent.Course _, LabEvent.Pager _ -> false;
             default -> true;
         };
     }
@@ -118,18 +100,15 @@ public final class RunRecording implements AutoCloseable {
         if (Files.notExists(file)) {
             return List.of();
         }
-        var events =
-                new String(Files.readAllBytes(file), UTF_8)
-                        .lines()
-                        .flatMap(it -> EventJson.read(it).stream())
-                        .toList();
+        var events = new String(Files.readAllBytes(file), UTF_8)
+                .lines()
+                .flatMap(it -> EventJson.read(it).stream())
+                .toList();
         for (int i = 0;
                 i < events.size() && events.get(i).at() - events.getFirst().at() < LEFTOVER_MILLIS;
                 i++) {
             if (events.get(i).event() instanceof LabEvent.Lab lab && lab.nodes().isEmpty()) {
-                var kept =
-                        events.subList(0, i).stream()
-                                .filter(it -> it.event() instanceof LabEvent.Lesson);
+                var kept = events.subList(0, i).stream().filter(it -> it.event() instanceof LabEvent.Lesson);
                 return Stream.concat(kept, events.stream().skip(i)).toList();
             }
         }

@@ -11,8 +11,7 @@ import turtlelab.classroom.incident.Incident;
  *     learner
  * @param canaryNode the node that the shop uses first
  */
-public record IncidentDefinition(
-        Lesson lesson, Incident incident, boolean losesOrders, String canaryNode) {
+public record IncidentDefinition(Lesson lesson, Incident incident, boolean losesOrders, String canaryNode) {
     public static final int SYMPTOMS = 1;
     public static final int REPAIR = 2;
 }

@@ -37,14 +37,9 @@ public record IncidentRoles(String node, String other) {
 
     /** Replaces each role by its node's name, or by that node's placeholder. */
     public String assign(String text) {
-        return PLACEHOLDER
-                .matcher(text)
-                .replaceAll(
-                        found -> {
-                            var name = found.group(1).equals("node") ? node : other;
-                            return found.group(2).equals(".name")
-                                    ? name
-                                    : "{" + name + found.group(2) + "}";
-                        });
+        return PLACEHOLDER.matcher(text).replaceAll(found -> {
+            var name = found.group(1).equals("node") ? node : other;
+            return found.group(2).equals(".name") ? name : "{" + name + found.group(2) + "}";
+        });
     }
 }

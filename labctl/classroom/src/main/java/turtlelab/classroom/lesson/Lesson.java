@@ -51,14 +51,10 @@ public record Lesson(
      * unless earlier steps may have left captured values or files.
      */
     public int firstToReplay(int number) {
-        boolean leavesFiles =
-                steps.stream()
-                        .flatMap(LessonStep::lines)
-                        .anyMatch(
-                                it ->
-                                        it instanceof LessonLine.Run run
-                                                && String.join(" ", run.args())
-                                                        .contains("{scratch}"));
+        boolean leavesFiles = steps.stream()
+                .flatMap(LessonStep::lines)
+                .anyMatch(it -> it instanceof LessonLine.Run run
+                        && String.join(" ", run.args()).contains("{scratch}"));
         int first = captures.isEmpty() && !leavesFiles ? number : 1;
         while (first > 1 && (step(first).start().isEmpty() || step(first).repeatsMoves())) {
             first--;
@@ -68,22 +64,15 @@ public record Lesson(
 
     /** The setups of all its labs. */
     public Stream<LessonSetup> setups() {
-        return Stream.concat(
-                Stream.of(lessonSetup), steps.stream().flatMap(it -> it.start().stream()));
+        return Stream.concat(Stream.of(lessonSetup), steps.stream().flatMap(it -> it.start().stream()));
     }
 
     /** All that it checks, waits for or captures. */
     public Stream<Clauses> clauses() {
-        var captured =
-                captures.values().stream()
-                        .flatMap(
-                                it ->
-                                        it instanceof StateCapture state
-                                                ? state.clauses()
-                                                : Stream.<Clauses>of());
+        var captured = captures.values().stream()
+                .flatMap(it -> it instanceof StateCapture state ? state.clauses() : Stream.<Clauses>of());
         var awaited = setups().flatMap(it -> it.then().stream()).flatMap(LessonLine::clauses);
-        return Stream.concat(
-                steps.stream().flatMap(LessonStep::clauses), Stream.concat(captured, awaited));
+        return Stream.concat(steps.stream().flatMap(LessonStep::clauses), Stream.concat(captured, awaited));
     }
 
     /** The distinct values that its clauses have for this keyword. */
@@ -100,15 +89,12 @@ public record Lesson(
         return Stream.concat(
                         setups().flatMap(it -> it.then().stream()),
                         steps.stream().flatMap(LessonStep::lines))
-                .anyMatch(
-                        line ->
-                                line instanceof LessonLine.Run run
-                                        && run.command().equals(command));
+                .anyMatch(line ->
+                        line instanceof LessonLine.Run run && run.command().equals(command));
     }
 
     /** Whether it grades requests, which the nodes then have to log. */
     public boolean gradesRequests() {
-        return checks(CheckKeyword.REQUEST)
-                || values(CheckKeyword.VIOLATED).contains("linearizability");
+        return checks(CheckKeyword.REQUEST) || values(CheckKeyword.VIOLATED).contains("linearizability");
     }
 }

@@ -25,20 +25,17 @@ import org.commonmark.parser.Parser;
 public final class LessonMarkdown {
     private static final Set<String> SHELL_LABELS = Set.of("", "sh", "console");
     private static final String PROMPT = "$ ";
-    private static final Parser PARSER =
-            Parser.builder()
-                    .extensions(List.of(TablesExtension.create()))
-                    .enabledBlockTypes(
-                            new LinkedHashSet<>(
-                                    List.of(
-                                            BlockQuote.class,
-                                            Heading.class,
-                                            FencedCodeBlock.class,
-                                            ThematicBreak.class,
-                                            ListBlock.class,
-                                            IndentedCodeBlock.class)))
-                    .includeSourceSpans(IncludeSourceSpans.BLOCKS)
-                    .build();
+    private static final Parser PARSER = Parser.builder()
+            .extensions(List.of(TablesExtension.create()))
+            .enabledBlockTypes(new LinkedHashSet<>(List.of(
+                    BlockQuote.class,
+                    Heading.class,
+                    FencedCodeBlock.class,
+                    ThematicBreak.class,
+                    ListBlock.class,
+                    IndentedCodeBlock.class)))
+            .includeSourceSpans(IncludeSourceSpans.BLOCKS)
+            .build();
 
     /** A line of a fence, with the lines that a backslash continues it on. */
     record FenceLine(String text, Optional<String> command) {}
@@ -62,8 +59,7 @@ public final class LessonMarkdown {
         if (node instanceof FencedCodeBlock fence) {
             return lines(fence).stream().flatMap(it -> it.command().stream());
         }
-        return Stream.concat(
-                command(node).stream(), children(node).stream().flatMap(LessonMarkdown::commands));
+        return Stream.concat(command(node).stream(), children(node).stream().flatMap(LessonMarkdown::commands));
     }
 
     /** Returns the command of a list item that is exactly one code span. */
@@ -89,7 +85,8 @@ public final class LessonMarkdown {
     private static Optional<String> afterPrompt(String line, String prompt) {
         return Optional.of(line)
                 .filter(it -> it.startsWith(prompt))
-                .map(it -> it.substring(prompt.length()).replaceAll("\\\\\n *", "").strip())
+                .map(it ->
+                        it.substring(prompt.length()).replaceAll("\\\\\n *", "").strip())
                 .filter(it -> !it.isEmpty() && !it.startsWith("#"));
     }
 

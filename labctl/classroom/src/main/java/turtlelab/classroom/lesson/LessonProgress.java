@@ -57,26 +57,14 @@ public record LessonProgress(
     public LessonProgress checked() {
         int failed = met() ? 0 : failedInARow + 1;
         return new LessonProgress(
-                lesson,
-                minutes,
-                step,
-                steps,
-                began,
-                lastMet,
-                attempts + 1,
-                failed,
-                hints,
-                here,
-                skipped);
+                lesson, minutes, step, steps, began, lastMet, attempts + 1, failed, hints, here, skipped);
     }
 
     public LessonProgress metAt(long now) {
         var done = new StepState(here.began(), true, here.hints(), here.chosen(), false);
         return met()
                 ? this
-                : new LessonProgress(
-                        lesson, minutes, step, steps, began, now, attempts, 0, hints, done,
-                        skipped);
+                : new LessonProgress(lesson, minutes, step, steps, began, now, attempts, 0, hints, done, skipped);
     }
 
     public LessonProgress hinted() {
@@ -90,8 +78,7 @@ public record LessonProgress(
     }
 
     public LessonProgress told() {
-        return with(
-                step, hints, new StepState(here.began(), met(), here.hints(), here.chosen(), true));
+        return with(step, hints, new StepState(here.began(), met(), here.hints(), here.chosen(), true));
     }
 
     /** Whether the step's lab is ready, so that observations count. */
@@ -147,16 +134,6 @@ public record LessonProgress(
 
     private LessonProgress with(int at, int used, StepState there) {
         return new LessonProgress(
-                lesson,
-                minutes,
-                at,
-                steps,
-                began,
-                lastMet,
-                attempts,
-                failedInARow,
-                used,
-                there,
-                skipped);
+                lesson, minutes, at, steps, began, lastMet, attempts, failedInARow, used, there, skipped);
     }
 }

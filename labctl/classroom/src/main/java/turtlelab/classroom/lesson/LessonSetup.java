@@ -44,17 +44,6 @@ public record LessonSetup(
     /** The same lab, with all rules. */
     public LessonSetup withAllRules() {
         return new LessonSetup(
-                serve,
-                first,
-                engine,
-                relay,
-                tls,
-                settings,
-                nodes,
-                waiting,
-                keys,
-                leader,
-                then,
-                Optional.empty());
+                serve, first, engine, relay, tls, settings, nodes, waiting, keys, leader, then, Optional.empty());
     }
 }

@@ -19,12 +19,11 @@ import org.commonmark.renderer.html.HtmlWriter;
  * data-command}.
  */
 public final class MarkdownHtml extends CoreHtmlNodeRenderer {
-    private static final HtmlRenderer RENDERER =
-            HtmlRenderer.builder()
-                    .extensions(List.of(TablesExtension.create()))
-                    .escapeHtml(true)
-                    .nodeRendererFactory(MarkdownHtml::new)
-                    .build();
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
+            .extensions(List.of(TablesExtension.create()))
+            .escapeHtml(true)
+            .nodeRendererFactory(MarkdownHtml::new)
+            .build();
 
     private final HtmlWriter out;
 

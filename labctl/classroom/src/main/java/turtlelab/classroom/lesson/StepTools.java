@@ -9,21 +9,18 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 /** The groups of the page's controls that a step needs, judged by its own commands. */
 public final class StepTools {
     /** A goal without commands must not give away which moves it takes. */
-    private static final Set<String> RAFT_MOVES =
-            Set.of("messages", "timeout", "process", "client");
+    private static final Set<String> RAFT_MOVES = Set.of("messages", "timeout", "process", "client");
 
-    private static final Map<String, String> BY_COMMAND =
-            Map.of(
-                    "process", "(start|stop|kill|restart|up)( .*)?",
-                    "fault", "(fault|pause|resume) .*",
-                    "members",
-                            "(add|replace|join|(etcd)?ctl .*(member (add|remove)|move-leader)).*",
-                    "client", "(etcd)?ctl (.* )?(put|get|del) .*",
-                    "messages", "time (deliver|drop).*",
-                    "timeout", "time timeout .*",
-                    "advance", "time next",
-                    "speed", "time (normal|0\\.0?1x|manual)",
-                    "graphs", ".*(disk-slow|defrag|compact).*");
+    private static final Map<String, String> BY_COMMAND = Map.of(
+            "process", "(start|stop|kill|restart|up)( .*)?",
+            "fault", "(fault|pause|resume) .*",
+            "members", "(add|replace|join|(etcd)?ctl .*(member (add|remove)|move-leader)).*",
+            "client", "(etcd)?ctl (.* )?(put|get|del) .*",
+            "messages", "time (deliver|drop).*",
+            "timeout", "time timeout .*",
+            "advance", "time next",
+            "speed", "time (normal|0\\.0?1x|manual)",
+            "graphs", ".*(disk-slow|defrag|compact).*");
 
     private StepTools() {}
 
@@ -32,12 +29,11 @@ public final class StepTools {
         var tools = new TreeSet<String>();
         for (var line : step.lines(LessonStep.Variant.SOLVE)) {
             var command = String.join(" ", argsOf(line));
-            BY_COMMAND.forEach(
-                    (tool, pattern) -> {
-                        if (command.matches(pattern)) {
-                            tools.add(tool);
-                        }
-                    });
+            BY_COMMAND.forEach((tool, pattern) -> {
+                if (command.matches(pattern)) {
+                    tools.add(tool);
+                }
+            });
         }
         if (step.clauses().anyMatch(it -> it.get(CheckKeyword.METRIC).isPresent())) {
             tools.add("graphs");

@@ -31,17 +31,17 @@ record ActionEndpoint(ActionExecutor hands) {
     }
 
     private static LabAction action(JsonNode body) {
-        var type =
-                Arrays.stream(LabAction.Type.values())
-                        .filter(known -> wireName(known).equals(body.path("verb").textValue()))
-                        .findFirst()
-                        .orElseThrow(() -> new WebException(400, "Unknown action."));
+        var type = Arrays.stream(LabAction.Type.values())
+                .filter(known -> wireName(known).equals(body.path("verb").textValue()))
+                .findFirst()
+                .orElseThrow(() -> new WebException(400, "Unknown action."));
         var words = body.path("words");
         if (!words.isArray() || !words.valueStream().allMatch(JsonNode::isTextual)) {
             throw new WebException(400, "'words' must be a list of strings.");
         }
         try {
-            return new LabAction(type, words.valueStream().map(JsonNode::textValue).toList());
+            return new LabAction(
+                    type, words.valueStream().map(JsonNode::textValue).toList());
         } catch (IllegalArgumentException e) {
             throw new WebException(400, String.valueOf(e.getMessage()));
         }

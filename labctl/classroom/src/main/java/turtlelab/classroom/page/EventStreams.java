@@ -45,8 +45,7 @@ public final class EventStreams {
         return present > 0 ? Duration.ZERO : Duration.between(lastLeft, clock.instant());
     }
 
-    private void follow(Optional<String> last, OutputStream out)
-            throws IOException, InterruptedException {
+    private void follow(Optional<String> last, OutputStream out) throws IOException, InterruptedException {
         for (var after = last; ; ) {
             var frame = feed.next(after);
             var kind = frame.kind().name().toLowerCase(Locale.ROOT);
@@ -59,8 +58,7 @@ public final class EventStreams {
 
     private synchronized void enter() {
         if (present == MAX_READERS) {
-            throw new WebException(
-                    503, MAX_READERS + " pages show this lab already: close one of them.");
+            throw new WebException(503, MAX_READERS + " pages show this lab already: close one of them.");
         }
         present++;
     }

@@ -23,10 +23,8 @@ import turtlelab.common.base.Json;
  * an import map, and the file's content security policy lets it contact nothing.
  */
 public final class ReplayPage {
-    private static final Pattern IMPORT =
-            Pattern.compile("(?m)^((?:import .*|}) from \")(\\.[^\"]+)\";$");
-    private static final Pattern STYLE =
-            Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^((?:import .*|}) from \")(\\.[^\"]+)\";$");
+    private static final Pattern STYLE = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
     private static final String MAIN = "/page/replay-main.js";
 
     private ReplayPage() {}
@@ -41,13 +39,11 @@ public final class ReplayPage {
         addModule(MAIN, modules);
         var imports = Json.write(Map.of("imports", modules));
         // Only a '<' could end the script element, and JSON has it in strings alone.
-        var data =
-                events.stream()
-                        .map(EventJson::write)
-                        .collect(Collectors.joining(",\n", "[", "]"))
-                        .replace("<", "\\u003c");
-        var head =
-"""
+        var data = events.stream()
+                .map(EventJson::write)
+                .collect(Collectors.joining(",\n", "[", "]"))
+                .replace("<", "\\u003c");
+        var head = """
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; base-uri 'none'; \
 form-action 'none'; script-src data: '%s'; style-src '%s'">
 <style>%s</style>
@@ -55,14 +51,7 @@ form-action 'none'; script-src data: '%s'; style-src '%s'">
 <script type="application/json" id="events">%s</script>
 <script type="module" src="%s"></script>
 </head>\
-"""
-                        .formatted(
-                                hash(imports),
-                                hash(css.toString()),
-                                css,
-                                imports,
-                                data,
-                                modules.get(name(MAIN)));
+""".formatted(hash(imports), hash(css.toString()), css, imports, data, modules.get(name(MAIN)));
         return STYLE.matcher(html).replaceAll("").replace("</head>", head);
     }
 
@@ -75,9 +64,7 @@ form-action 'none'; script-src data: '%s'; style-src '%s'">
         for (var found : IMPORT.matcher(source).results().toList()) {
             addModule(resolve.apply(found.group(2)), modules);
         }
-        var linked =
-                IMPORT.matcher(source)
-                        .replaceAll(it -> "$1" + name(resolve.apply(it.group(2))) + "\";");
+        var linked = IMPORT.matcher(source).replaceAll(it -> "$1" + name(resolve.apply(it.group(2))) + "\";");
         modules.put(
                 name(path),
                 "data:text/javascript;charset=utf-8;base64,"
@@ -93,9 +80,7 @@ form-action 'none'; script-src data: '%s'; style-src '%s'">
         try {
             return "sha256-"
                     + Base64.getEncoder()
-                            .encodeToString(
-                                    MessageDigest.getInstance("SHA-256")
-                                            .digest(text.getBytes(UTF_8)));
+                            .encodeToString(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

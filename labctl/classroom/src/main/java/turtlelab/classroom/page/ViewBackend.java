@@ -22,15 +22,8 @@ import turtlelab.classroom.web.WebRoutes;
  * @param recording gives the file of the run that a replay shows
  */
 public record ViewBackend(
-        EventStreams streams,
-        ActionExecutor actions,
-        CommandConsole console,
-        Supplier<Path> recording) {
-    public ViewBackend(
-            EventFeed feed,
-            ActionExecutor actions,
-            CommandConsole console,
-            Supplier<Path> recording) {
+        EventStreams streams, ActionExecutor actions, CommandConsole console, Supplier<Path> recording) {
+    public ViewBackend(EventFeed feed, ActionExecutor actions, CommandConsole console, Supplier<Path> recording) {
         this(new EventStreams(feed, InstantSource.system()), actions, console, recording);
     }
 
@@ -39,24 +32,18 @@ public record ViewBackend(
         Function<Context, ViewBackend> of = http -> byToken.apply(WebRoutes.tokenOf(http));
         routes.read("/events", http -> of.apply(http).streams.serve(http));
         routes.read("/replay", http -> of.apply(http).sendReplay(http));
-        routes.change(
-                "/what-if",
-                (body, http) -> new ActionEndpoint(of.apply(http).actions).preview(body, http));
-        routes.change(
-                "/do",
-                (body, http) -> new ActionEndpoint(of.apply(http).actions).perform(body, http));
+        routes.change("/what-if", (body, http) -> new ActionEndpoint(of.apply(http).actions).preview(body, http));
+        routes.change("/do", (body, http) -> new ActionEndpoint(of.apply(http).actions).perform(body, http));
         routes.change("/console/run", (body, http) -> of.apply(http).console.run(line(body)));
         routes.change("/console/cancel", (_, http) -> of.apply(http).console.cancel());
         routes.change(
                 "/console/complete",
-                (body, http) ->
-                        WebRoutes.sendJson(http, of.apply(http).console.complete(line(body))));
+                (body, http) -> WebRoutes.sendJson(http, of.apply(http).console.complete(line(body))));
         // Not a plain read: a typed line may hold a password.
         routes.change(
                 "/console/poll",
-                (body, http) ->
-                        WebRoutes.sendJson(
-                                http, of.apply(http).console.poll(body.path("after").asLong())));
+                (body, http) -> WebRoutes.sendJson(
+                        http, of.apply(http).console.poll(body.path("after").asLong())));
     }
 
     private static String line(JsonNode body) {

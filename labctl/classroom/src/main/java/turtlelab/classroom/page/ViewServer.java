@@ -22,19 +22,13 @@ public final class ViewServer implements AutoCloseable {
      *
      * @throws IOException if it cannot listen; the message names the fix
      */
-    public static ViewServer start(InetSocketAddress where, ViewBackend backend)
-            throws IOException {
+    public static ViewServer start(InetSocketAddress where, ViewBackend backend) throws IOException {
         return start(where, backend, PageServer.IDLE_TIMEOUT);
     }
 
-    static ViewServer start(InetSocketAddress where, ViewBackend backend, Duration timeout)
-            throws IOException {
-        var server =
-                PageServer.start(
-                        where,
-                        WebSite.of("page"),
-                        timeout,
-                        routes -> ViewBackend.register(routes, _ -> backend));
+    static ViewServer start(InetSocketAddress where, ViewBackend backend, Duration timeout) throws IOException {
+        var server = PageServer.start(
+                where, WebSite.of("page"), timeout, routes -> ViewBackend.register(routes, _ -> backend));
         return new ViewServer(server, backend.streams());
     }
 

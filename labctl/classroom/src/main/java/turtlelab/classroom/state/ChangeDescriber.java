@@ -12,21 +12,18 @@ import turtlelab.classroom.event.LabEvent.Topic;
 public record ChangeDescriber(LabViewState before) {
     /** Returns the timeline entries for a new event. */
     public List<Moment> of(LabEvent event) {
-        var moments =
-                switch (event) {
-                    case LabEvent.Node node -> node(node).stream();
-                    case LabEvent.Role role ->
-                            Stream.concat(role(role).stream(), vote(role).stream());
-                    case LabEvent.Log log -> new LogDescriber(before).describe(log).stream();
-                    case LabEvent.Cluster cluster -> cluster(cluster).stream();
-                    case LabEvent.Members(var members, var cluster) when isSameCluster(cluster) ->
-                            members(members);
-                    case LabEvent.Faults(var faults) -> faults(faults);
-                    case LabEvent.Clock clock
-                            when Double.compare(clock.rate(), before.rate()) != 0 ->
-                            Stream.of(moment(Topic.CLOCK, describeRate(clock.rate())));
-                    default -> Stream.<Moment>empty();
-                };
+        var moments = switch (event) {
+            case LabEvent.Node node -> node(node).stream();
+            case LabEvent.Role role -> Stream.concat(role(role).stream(), vote(role).stream());
+            case LabEvent.Log log -> new LogDescriber(before).describe(log).stream();
+            case LabEvent.Cluster cluster -> cluster(cluster).stream();
+            case LabEvent.Members(var members, var cluster) when isSameCluster(cluster) -> members(members);
+            case LabEvent.Faults(var faults) -> faults(faults);
+            case LabEvent.Clock clock
+            when Double.compare(clock.rate(), before.rate()) != 0 ->
+                Stream.of(moment(Topic.CLOCK, describeRate(clock.rate())));
+            default -> Stream.<Moment>empty();
+        };
         return moments.toList();
     }
 
@@ -35,9 +32,7 @@ public record ChangeDescriber(LabViewState before) {
         if (rate == 0) {
             return "time is stepped manually";
         }
-        return rate >= 1
-                ? "time runs at normal speed"
-                : "time runs %d times slower".formatted(Math.round(1 / rate));
+        return rate >= 1 ? "time runs at normal speed" : "time runs %d times slower".formatted(Math.round(1 / rate));
     }
 
     private Optional<Moment> node(LabEvent.Node node) {
@@ -45,49 +40,41 @@ public record ChangeDescriber(LabViewState before) {
         if (was.isEmpty() || was.get() == node.condition()) {
             return Optional.empty();
         }
-        var text =
-                switch (node.condition()) {
-                    case STOPPED -> "has stopped";
-                    case PAUSED -> "is paused";
-                    case UNKNOWN -> was.get() == Health.STOPPED ? "starts" : "does not respond";
-                    case HEALTHY -> before.responds(node.name()) ? "" : "responds";
-                    case UNHEALTHY -> "cannot serve: " + node.reason();
-                };
+        var text = switch (node.condition()) {
+            case STOPPED -> "has stopped";
+            case PAUSED -> "is paused";
+            case UNKNOWN -> was.get() == Health.STOPPED ? "starts" : "does not respond";
+            case HEALTHY -> before.responds(node.name()) ? "" : "responds";
+            case UNHEALTHY -> "cannot serve: " + node.reason();
+        };
         return about(Topic.NODE, node.name(), text);
     }
 
     private Optional<Moment> role(LabEvent.Role role) {
         var was = before.lastRole(role.name());
-        if (was.filter(it -> it.role() == role.role() && it.term() == role.term()).isPresent()) {
+        if (was.filter(it -> it.role() == role.role() && it.term() == role.term())
+                .isPresent()) {
             return Optional.empty();
         }
-        var text =
-                switch (role.role()) {
-                    case LEADER -> "leads in term " + role.term();
-                    case CANDIDATE -> "requests votes in term " + role.term();
-                    case ASKING -> "starts a pre-vote";
-                    case FOLLOWER, LEARNER ->
-                            was.filter(it -> it.role() == LabEvent.RaftRole.LEADER).isPresent()
-                                    ? "steps down"
-                                    : "";
-                };
+        var text = switch (role.role()) {
+            case LEADER -> "leads in term " + role.term();
+            case CANDIDATE -> "requests votes in term " + role.term();
+            case ASKING -> "starts a pre-vote";
+            case FOLLOWER, LEARNER ->
+                was.filter(it -> it.role() == LabEvent.RaftRole.LEADER).isPresent() ? "steps down" : "";
+        };
         return about(Topic.ELECTION, role.name(), text);
     }
 
     /** Only slow motion leaves time to read it. */
     private Optional<Moment> vote(LabEvent.Role role) {
-        boolean isNew =
-                before.lastRole(role.name())
-                        .filter(it -> it.term() != role.term() || !it.vote().equals(role.vote()))
-                        .isPresent();
+        boolean isNew = before.lastRole(role.name())
+                .filter(it -> it.term() != role.term() || !it.vote().equals(role.vote()))
+                .isPresent();
         return role.vote()
                 .filter(it -> isNew && before.rate() < 1 && !it.equals(role.name()))
                 .flatMap(
-                        it ->
-                                about(
-                                        Topic.ELECTION,
-                                        role.name(),
-                                        "votes for %s in term %d".formatted(it, role.term())));
+                        it -> about(Topic.ELECTION, role.name(), "votes for %s in term %d".formatted(it, role.term())));
     }
 
     private Optional<Moment> cluster(LabEvent.Cluster now) {
@@ -108,12 +95,10 @@ public record ChangeDescriber(LabViewState before) {
         if (then.isEmpty() || now.isEmpty()) {
             return Stream.empty(); // the first or last poll of a lab
         }
-        var gone =
-                then.stream()
-                        .filter(it -> same(now, it).isEmpty())
-                        .flatMap(it -> about(Topic.MEMBERS, it.name(), "is removed").stream());
-        var changed =
-                now.stream().flatMap(it -> about(Topic.MEMBERS, it.name(), change(it)).stream());
+        var gone = then.stream()
+                .filter(it -> same(now, it).isEmpty())
+                .flatMap(it -> about(Topic.MEMBERS, it.name(), "is removed").stream());
+        var changed = now.stream().flatMap(it -> about(Topic.MEMBERS, it.name(), change(it)).stream());
         return Stream.concat(gone, changed);
     }
 
@@ -123,8 +108,7 @@ public record ChangeDescriber(LabViewState before) {
                 .orElse(member.learner() ? "is added as a learner" : "is added as a voter");
     }
 
-    private static Optional<LabEvent.Member> same(
-            List<LabEvent.Member> members, LabEvent.Member one) {
+    private static Optional<LabEvent.Member> same(List<LabEvent.Member> members, LabEvent.Member one) {
         return members.stream().filter(it -> it.id().equals(one.id())).findFirst();
     }
 
@@ -134,8 +118,7 @@ public record ChangeDescriber(LabViewState before) {
                 only(now, before.faults()).map(it -> moment(Topic.FAULT, "fault: " + it.words())));
     }
 
-    private static Stream<LabEvent.Fault> only(
-            List<LabEvent.Fault> these, List<LabEvent.Fault> others) {
+    private static Stream<LabEvent.Fault> only(List<LabEvent.Fault> these, List<LabEvent.Fault> others) {
         return these.stream().filter(it -> others.stream().noneMatch(o -> o.id() == it.id()));
     }
 
@@ -144,8 +127,6 @@ public record ChangeDescriber(LabViewState before) {
     }
 
     private static Optional<Moment> about(Topic topic, String name, String text) {
-        return text.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Moment(topic, Optional.of(name), name + " " + text));
+        return text.isEmpty() ? Optional.empty() : Optional.of(new Moment(topic, Optional.of(name), name + " " + text));
     }
 }

@@ -55,8 +55,7 @@ public final class LabViewState {
             next.keySet().removeIf(it -> !it.name().isEmpty() && !lab.nodes().contains(it.name()));
         }
         if (event instanceof LabEvent.Node node && node.condition() == LabEvent.Health.STOPPED) {
-            next.remove(
-                    new Slot(LabEvent.Role.class, node.name())); // the role ends with the process
+            next.remove(new Slot(LabEvent.Role.class, node.name())); // the role ends with the process
             next.remove(new Slot(LabEvent.Cluster.class, node.name()));
         }
         boolean isResumed = event instanceof LabEvent.Clock clock && clock.rate() > 0;
@@ -80,8 +79,7 @@ public final class LabViewState {
     /** Returns events that rebuild this view from an empty one. */
     public List<LabEvent> events() {
         return Stream.concat(
-                        states.values().stream()
-                                .sorted(Comparator.comparing(it -> !(it instanceof LabEvent.Lab))),
+                        states.values().stream().sorted(Comparator.comparing(it -> !(it instanceof LabEvent.Lab))),
                         held.stream())
                 .toList();
     }
@@ -151,8 +149,8 @@ public final class LabViewState {
         nodes().stream()
                 .filter(this::responds)
                 .flatMap(name -> state(LabEvent.Cluster.class, name).stream())
-                .forEach(
-                        it -> byId.computeIfAbsent(it.id(), _ -> new ArrayList<>()).add(it.name()));
+                .forEach(it ->
+                        byId.computeIfAbsent(it.id(), _ -> new ArrayList<>()).add(it.name()));
         return byId.entrySet().stream()
                 .sorted(Comparator.comparingInt(it -> -it.getValue().size()))
                 .toList();
@@ -203,7 +201,9 @@ public final class LabViewState {
     }
 
     public boolean hasLesson() {
-        return state(LabEvent.Lesson.class, "").filter(it -> !it.name().isEmpty()).isPresent();
+        return state(LabEvent.Lesson.class, "")
+                .filter(it -> !it.name().isEmpty())
+                .isPresent();
     }
 
     /** Why this action would make the lesson's step a dead end. */
@@ -227,37 +227,32 @@ public final class LabViewState {
     }
 
     private LabEvent.Log merged(LabEvent.Log log) {
-        long from = log.entries().isEmpty() ? Long.MAX_VALUE : log.entries().getFirst().index();
+        long from = log.entries().isEmpty()
+                ? Long.MAX_VALUE
+                : log.entries().getFirst().index();
         long last = log.last().orElse(0L);
-        var kept =
-                state(LabEvent.Log.class, log.name()).stream()
-                        .flatMap(it -> it.entries().stream())
-                        .filter(it -> it.index() < from);
-        var entries =
-                Stream.concat(kept, log.entries().stream())
-                        .filter(it -> it.index() <= last && it.index() > last - ENTRIES)
-                        .toList();
+        var kept = state(LabEvent.Log.class, log.name()).stream()
+                .flatMap(it -> it.entries().stream())
+                .filter(it -> it.index() < from);
+        var entries = Stream.concat(kept, log.entries().stream())
+                .filter(it -> it.index() <= last && it.index() > last - ENTRIES)
+                .toList();
         return new LabEvent.Log(log.name(), log.last(), log.commit(), log.applied(), entries);
     }
 
     private static Optional<Slot> slot(LabEvent event) {
-        Optional<String> name =
-                switch (event) {
-                    case LabEvent.Node it -> Optional.of(it.name());
-                    case LabEvent.Role it -> Optional.of(it.name());
-                    case LabEvent.Log it -> Optional.of(it.name());
-                    case LabEvent.Cluster it -> Optional.of(it.name());
-                    case LabEvent.Course _, LabEvent.Pager _ -> Optional.of("");
-                    case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
-                    case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
-                    case LabEvent.Patience _,
-                            LabEvent.Progress _,
-                            LabEvent.Metrics _,
-                            LabEvent.Message _,
-                            LabEvent.Flow _ ->
-                            Optional.empty();
-                    case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Moment _ -> Optional.empty();
-                };
+        Optional<String> name = switch (event) {
+            case LabEvent.Node it -> Optional.of(it.name());
+            case LabEvent.Role it -> Optional.of(it.name());
+            case LabEvent.Log it -> Optional.of(it.name());
+            case LabEvent.Cluster it -> Optional.of(it.name());
+            case LabEvent.Course _, LabEvent.Pager _ -> Optional.of("");
+            case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
+            case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
+            case LabEvent.Patience _, LabEvent.Progress _, LabEvent.Metrics _, LabEvent.Message _, LabEvent.Flow _ ->
+                Optional.empty();
+            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Moment _ -> Optional.empty();
+        };
         return name.map(it -> new Slot(event.getClass(), it));
     }
 }

@@ -17,36 +17,28 @@ record LogDescriber(LabViewState before) {
         }
         var now = before.with(event).lastLog(event.name()).orElseThrow();
         var moments = new ArrayList<LabEvent.Moment>();
-        findOverwrite(old.get(), now)
-                .ifPresent(it -> moments.add(moment(LabEvent.Topic.OVERWRITE, now, it)));
-        var committed =
-                now.entries().stream()
-                        .filter(it -> it.index() > old.get().commit() && it.index() <= now.commit())
-                        .toList();
+        findOverwrite(old.get(), now).ifPresent(it -> moments.add(moment(LabEvent.Topic.OVERWRITE, now, it)));
+        var committed = now.entries().stream()
+                .filter(it -> it.index() > old.get().commit() && it.index() <= now.commit())
+                .toList();
         if (before.rate() < 1 && !committed.isEmpty()) {
-            moments.add(
-                    moment(
-                            LabEvent.Topic.COMMIT,
-                            now,
-                            "commits %s, up to index %d".formatted(name(committed), now.commit())));
+            moments.add(moment(
+                    LabEvent.Topic.COMMIT, now, "commits %s, up to index %d".formatted(name(committed), now.commit())));
         }
         return moments;
     }
 
     private static Optional<String> findOverwrite(LabEvent.Log old, LabEvent.Log now) {
         for (var entry : now.entries()) {
-            var lost = old.entries().stream().filter(it -> it.index() >= entry.index()).toList();
+            var lost = old.entries().stream()
+                    .filter(it -> it.index() >= entry.index())
+                    .toList();
             if (!lost.isEmpty()
                     && lost.getFirst().index() == entry.index()
                     && lost.getFirst().term() != entry.term()) {
-                return Optional.of(
-                        "overwrites %s of term %d at index %d with %s of term %d"
-                                .formatted(
-                                        name(lost),
-                                        lost.getFirst().term(),
-                                        entry.index(),
-                                        name(List.of(entry)),
-                                        entry.term()));
+                return Optional.of("overwrites %s of term %d at index %d with %s of term %d"
+                        .formatted(
+                                name(lost), lost.getFirst().term(), entry.index(), name(List.of(entry)), entry.term()));
             }
         }
         return Optional.empty();
@@ -57,11 +49,9 @@ record LogDescriber(LabViewState before) {
             return entries.size() + " entries";
         }
         return entries.stream()
-                .map(
-                        it ->
-                                it.key().isEmpty()
-                                        ? (it.kind().equals("empty") ? "a no-op" : "an entry")
-                                        : "“" + it.key() + "”")
+                .map(it -> it.key().isEmpty()
+                        ? (it.kind().equals("empty") ? "a no-op" : "an entry")
+                        : "“" + it.key() + "”")
                 .collect(Collectors.joining(" and "));
     }
 

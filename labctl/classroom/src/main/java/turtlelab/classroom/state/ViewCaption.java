@@ -19,9 +19,7 @@ public record ViewCaption(LabViewState view) {
         if (clusters.size() > 1) {
             return clusters.stream()
                     .map(it -> "%s (%s)".formatted(it.getKey(), String.join(", ", it.getValue())))
-                    .collect(
-                            Collectors.joining(
-                                    " and ", clusters.size() + " separate clusters: ", "."));
+                    .collect(Collectors.joining(" and ", clusters.size() + " separate clusters: ", "."));
         }
         var leaders = view.inRole(LabEvent.RaftRole.LEADER);
         return switch (leaders.size()) {
@@ -33,15 +31,13 @@ public record ViewCaption(LabViewState view) {
 
     private String led(LabEvent.Role leader) {
         var named = Optional.of(leader.name());
-        long active =
-                view.activeVoters().stream()
-                        .flatMap(name -> view.role(name).stream())
-                        .filter(it -> it.leader().equals(named))
-                        .count();
-        var problem =
-                view.node(leader.name())
-                        .filter(it -> it.condition() == LabEvent.Health.UNHEALTHY)
-                        .map(it -> " But " + it.reason() + ".");
+        long active = view.activeVoters().stream()
+                .flatMap(name -> view.role(name).stream())
+                .filter(it -> it.leader().equals(named))
+                .count();
+        var problem = view.node(leader.name())
+                .filter(it -> it.condition() == LabEvent.Health.UNHEALTHY)
+                .map(it -> " But " + it.reason() + ".");
         return "%s leads in term %d. %s%s"
                 .formatted(
                         leader.name(),
@@ -58,11 +54,10 @@ public record ViewCaption(LabViewState view) {
 
     private String leaderless() {
         long responding = view.voters().stream().filter(view::responds).count();
-        long unknown =
-                view.voters().stream()
-                        .filter(it -> view.nodes().contains(it))
-                        .filter(it -> view.condition(it) == LabEvent.Health.UNKNOWN)
-                        .count();
+        long unknown = view.voters().stream()
+                .filter(it -> view.nodes().contains(it))
+                .filter(it -> view.condition(it) == LabEvent.Health.UNKNOWN)
+                .count();
         if (responding + unknown < quorum()) {
             return "No quorum: writes fail. " + quorumText(responding, "responds", "respond");
         }
@@ -70,14 +65,14 @@ public record ViewCaption(LabViewState view) {
             return "No leader is reachable. " + quorumText(responding, "responds", "respond");
         }
         var candidates = view.inRole(LabEvent.RaftRole.CANDIDATE);
-        var rivals =
-                candidates.stream()
-                        .filter(it -> it.term() == candidates.getFirst().term())
-                        .map(LabEvent.Role::name)
-                        .toList();
+        var rivals = candidates.stream()
+                .filter(it -> it.term() == candidates.getFirst().term())
+                .map(LabEvent.Role::name)
+                .toList();
         if (rivals.size() > 1) {
             return "No leader. %s request votes in term %d."
-                    .formatted(String.join(" and ", rivals), candidates.getFirst().term());
+                    .formatted(
+                            String.join(" and ", rivals), candidates.getFirst().term());
         }
         return "No leader. "
                 + first(LabEvent.RaftRole.CANDIDATE)
@@ -97,11 +92,7 @@ public record ViewCaption(LabViewState view) {
     private String quorumText(long count, String one, String many) {
         return "%d of %d %s, %d %s needed for quorum."
                 .formatted(
-                        count,
-                        view.voters().size(),
-                        count == 1 ? one : many,
-                        quorum(),
-                        quorum() == 1 ? "is" : "are");
+                        count, view.voters().size(), count == 1 ? one : many, quorum(), quorum() == 1 ? "is" : "are");
     }
 
     private int quorum() {

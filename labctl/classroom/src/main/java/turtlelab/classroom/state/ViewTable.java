@@ -89,9 +89,9 @@ public record ViewTable(LabViewState view) {
                 switch (event) {
                     case LabEvent.Moment moment -> moment.text();
                     case LabEvent.Key key ->
-                            key.value()
-                                    .map(it -> "put %s = %s".formatted(key.key(), it))
-                                    .orElse("delete " + key.key());
+                        key.value()
+                                .map(it -> "put %s = %s".formatted(key.key(), it))
+                                .orElse("delete " + key.key());
                     case LabEvent.Unlisted(long keys) -> "and %d more changes".formatted(keys);
                     default -> null;
                 });

@@ -21,12 +21,10 @@ public final class PageServer implements AutoCloseable {
     private final WebToken token = WebToken.generate();
     private final Javalin javalin;
 
-    private PageServer(
-            WebListener listener, WebSite site, Duration timeout, Consumer<WebRoutes> table) {
+    private PageServer(WebListener listener, WebSite site, Duration timeout, Consumer<WebRoutes> table) {
         this.listener = listener;
         this.site = site;
-        var routes =
-                new WebRoutes(new WebGuard(listener, token, site), new PageFiles(site.pages()));
+        var routes = new WebRoutes(new WebGuard(listener, token, site), new PageFiles(site.pages()));
         table.accept(routes);
         this.javalin = listener.javalin(timeout, site.tls(), routes::register);
     }
@@ -37,14 +35,13 @@ public final class PageServer implements AutoCloseable {
      * @param folder the last segment of the package that holds the page
      * @throws IOException if it cannot listen; the message names the fix
      */
-    public static PageServer start(
-            InetSocketAddress where, String folder, Consumer<WebRoutes> table) throws IOException {
+    public static PageServer start(InetSocketAddress where, String folder, Consumer<WebRoutes> table)
+            throws IOException {
         return start(where, WebSite.of(folder), IDLE_TIMEOUT, table);
     }
 
     /** Listens, with another {@link #IDLE_TIMEOUT}. */
-    public static PageServer start(
-            InetSocketAddress where, WebSite site, Duration timeout, Consumer<WebRoutes> table)
+    public static PageServer start(InetSocketAddress where, WebSite site, Duration timeout, Consumer<WebRoutes> table)
             throws IOException {
         var listener = WebListener.open(where);
         try {

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 record WebGuard(WebListener listener, WebToken token, WebSite site) {
 
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     /** Rejects unknown Host headers (DNS rebinding) and CORS preflights. */
     void admit(Context http) {
@@ -48,8 +49,7 @@ record WebGuard(WebListener listener, WebToken token, WebSite site) {
             site.tokenCheck().get().accept(WebRoutes.tokenOf(http));
         } else if (!token.matches(WebRoutes.tokenOf(http))) {
             http.header("WWW-Authenticate", "Bearer");
-            throw new WebException(
-                    401, "Open the address that labctl has printed, with its token.");
+            throw new WebException(401, "Open the address that labctl has printed, with its token.");
         }
     }
 

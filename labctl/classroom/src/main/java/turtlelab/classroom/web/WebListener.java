@@ -38,22 +38,19 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
  * @param hosts the first is the one that is printed
  * @param local whether only this machine can reach it
  */
-public record WebListener(
-        ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
+public record WebListener(ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
     private static final int THREADS = 8;
     private static final int BACKLOG = 256;
     private static final Set<Integer> DEFAULT_PORTS = Set.of(80, 443);
 
     public static WebListener open(InetSocketAddress where) throws IOException {
         if (where.isUnresolved()) {
-            throw new BindException(
-                    where.getHostString() + " is not known: name an address of this machine");
+            throw new BindException(where.getHostString() + " is not known: name an address of this machine");
         }
         var hosts = hosts(where);
-        var channel =
-                where.getAddress() instanceof Inet4Address
-                        ? ServerSocketChannel.open(StandardProtocolFamily.INET)
-                        : ServerSocketChannel.open();
+        var channel = where.getAddress() instanceof Inet4Address
+                ? ServerSocketChannel.open(StandardProtocolFamily.INET)
+                : ServerSocketChannel.open();
         try {
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(where, BACKLOG);
         } catch (IOException e) {
@@ -77,10 +74,9 @@ public record WebListener(
 
     private static String bindError(InetSocketAddress where, IOException cause) throws IOException {
         var address = where.getAddress();
-        var ours =
-                address.isAnyLocalAddress()
-                        || address.isLoopbackAddress()
-                        || NetworkInterface.getByInetAddress(address) != null;
+        var ours = address.isAnyLocalAddress()
+                || address.isLoopbackAddress()
+                || NetworkInterface.getByInetAddress(address) != null;
         if (!ours) {
             return where.getHostString() + " is not an address of this machine: name one that is";
         }
@@ -135,15 +131,12 @@ public record WebListener(
         return javalin(idleTimeout, Optional.empty(), routes);
     }
 
-    Javalin javalin(
-            Duration idleTimeout, Optional<SSLContext> tls, Consumer<JavalinConfig> routes) {
-        return Javalin.create(
-                config -> {
-                    quiet(config);
-                    config.jetty.addConnector(
-                            (server, http) -> connect(server, http, idleTimeout, tls));
-                    routes.accept(config);
-                });
+    Javalin javalin(Duration idleTimeout, Optional<SSLContext> tls, Consumer<JavalinConfig> routes) {
+        return Javalin.create(config -> {
+            quiet(config);
+            config.jetty.addConnector((server, http) -> connect(server, http, idleTimeout, tls));
+            routes.accept(config);
+        });
     }
 
     private static void quiet(JavalinConfig config) {
@@ -156,17 +149,13 @@ public record WebListener(
         var threads = new QueuedThreadPool(THREADS, 2);
         threads.setName("site");
         threads.setDaemon(true);
-        threads.setVirtualThreadsExecutor(
-                VirtualThreads.getNamedVirtualThreadsExecutor("site-request-"));
+        threads.setVirtualThreadsExecutor(VirtualThreads.getNamedVirtualThreadsExecutor("site-request-"));
         config.jetty.threadPool = threads;
         config.jetty.modifyServer(
-                server ->
-                        server.setErrorHandler(
-                                (_, response, done) -> SecurityHeaders.sendError(response, done)));
+                server -> server.setErrorHandler((_, response, done) -> SecurityHeaders.sendError(response, done)));
     }
 
-    private ServerConnector connect(
-            Server server, HttpConfiguration http, Duration timeout, Optional<SSLContext> tls) {
+    private ServerConnector connect(Server server, HttpConfiguration http, Duration timeout, Optional<SSLContext> tls) {
         http.setSendServerVersion(false);
         var layers = new ArrayList<ConnectionFactory>(List.of(new HttpConnectionFactory(http)));
         if (tls.isPresent()) {

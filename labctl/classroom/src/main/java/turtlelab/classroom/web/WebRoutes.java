@@ -37,36 +37,30 @@ public final class WebRoutes {
 
     /** A {@code GET} that changes nothing; needs the token unless the site is on loopback. */
     public void read(String path, Handler handler) {
-        table.put(
-                path,
-                http -> {
-                    guard.requireMethod(http, "GET");
-                    guard.requireReadAccess(http);
-                    handler.handle(http);
-                });
+        table.put(path, http -> {
+            guard.requireMethod(http, "GET");
+            guard.requireReadAccess(http);
+            handler.handle(http);
+        });
     }
 
     /** A {@code POST} of the page itself, with the token. */
     public void change(String path, JsonHandler jsonHandler) {
-        table.put(
-                path,
-                http -> {
-                    guard.requireMethod(http, "POST");
-                    guard.requireSameOrigin(http);
-                    guard.requireToken(http);
-                    jsonHandler.handle(guard.body(http, MAX_BODY_BYTES), http);
-                });
+        table.put(path, http -> {
+            guard.requireMethod(http, "POST");
+            guard.requireSameOrigin(http);
+            guard.requireToken(http);
+            jsonHandler.handle(guard.body(http, MAX_BODY_BYTES), http);
+        });
     }
 
     /** A {@code POST} of the page itself that asks for a token; the route limits its callers. */
     public void enter(String path, int maxBytes, JsonHandler jsonHandler) {
-        table.put(
-                path,
-                http -> {
-                    guard.requireMethod(http, "POST");
-                    guard.requireSameOrigin(http);
-                    jsonHandler.handle(guard.body(http, maxBytes), http);
-                });
+        table.put(path, http -> {
+            guard.requireMethod(http, "POST");
+            guard.requireSameOrigin(http);
+            jsonHandler.handle(guard.body(http, maxBytes), http);
+        });
     }
 
     /** The request's bearer token; empty without one. */
@@ -82,13 +76,11 @@ public final class WebRoutes {
 
     /** A {@code POST} of a program, never of a browser; the route itself checks who calls. */
     public void call(String path, int maxBytes, JsonHandler jsonHandler) {
-        table.put(
-                path,
-                http -> {
-                    guard.requireMethod(http, "POST");
-                    guard.requireNoOrigin(http);
-                    jsonHandler.handle(guard.body(http, maxBytes), http);
-                });
+        table.put(path, http -> {
+            guard.requireMethod(http, "POST");
+            guard.requireNoOrigin(http);
+            jsonHandler.handle(guard.body(http, maxBytes), http);
+        });
     }
 
     void register(JavalinConfig config) {

@@ -21,10 +21,7 @@ public record WebSite(
     /** One page over plain HTTP, with the server's own token. */
     public static WebSite of(String folder) {
         return new WebSite(
-                Map.of("/", "/" + folder + "/index.html"),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+                Map.of("/", "/" + folder + "/index.html"), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     String scheme() {

@@ -7,15 +7,14 @@ import turtlelab.common.architecture.PackageLayers;
 
 /** The allowed dependencies between the classroom's packages. */
 class ArchitectureTest implements LayeringRules {
-    private static final PackageLayers LAYERS =
-            PackageLayers.of(
-                    "turtlelab.classroom.",
-                    List.of("host"),
-                    List.of("page", "room"),
-                    List.of("web", "lesson", "journal"),
-                    List.of("incident"),
-                    List.of("state", "action"),
-                    List.of("event"));
+    private static final PackageLayers LAYERS = PackageLayers.of(
+            "turtlelab.classroom.",
+            List.of("host"),
+            List.of("page", "room"),
+            List.of("web", "lesson", "journal"),
+            List.of("incident"),
+            List.of("state", "action"),
+            List.of("event"));
 
     @Override
     public PackageLayers layers() {

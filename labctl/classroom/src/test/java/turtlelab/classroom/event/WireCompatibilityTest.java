@@ -15,28 +15,22 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 class WireCompatibilityTest {
     @Test
     void recordedEventsAreReadAndWrittenUnchanged() throws IOException {
-        var golden =
-                Files.readAllLines(
-                        Path.of("src/test/resources/compatibility/13f3e079-events.jsonl"));
+        var golden = Files.readAllLines(Path.of("src/test/resources/compatibility/13f3e079-events.jsonl"));
 
         assertThat(golden)
                 .isNotEmpty()
-                .allSatisfy(
-                        line ->
-                                assertThat(EventJson.read(line).map(EventJson::write))
-                                        .contains(line));
+                .allSatisfy(line ->
+                        assertThat(EventJson.read(line).map(EventJson::write)).contains(line));
     }
 
     @Test
     void eventTypesAndRoutesKeepTheirNames() {
         assertThat(names(LabEvent.class))
-                .contains(
-                        ("lab node role patience log message flow members faults key unlisted clock"
-                                        + " caption moment lesson")
-                                .split(" ", -1));
+                .contains(("lab node role patience log message flow members faults key unlisted clock"
+                                + " caption moment lesson")
+                        .split(" ", -1));
         assertThat(names(SeatMessage.class)).contains("join", "at", "help", "listen", "leave");
-        assertThat(names(TeacherCommand.class))
-                .contains("show", "export", "say", "reset", "lower", "dismiss");
+        assertThat(names(TeacherCommand.class)).contains("show", "export", "say", "reset", "lower", "dismiss");
     }
 
     private static List<String> names(Class<?> sealed) {

@@ -38,25 +38,24 @@ class ClassServerTest {
             port = free.getLocalPort();
         }
         origin = "http://127.2.81.1:" + port;
-        server =
-                new ClassServer(
-                        new InetSocketAddress("127.2.81.1", port),
-                        Optional.empty(),
-                        Optional.of(URI.create(PUBLIC)),
-                        "K7M-2QX",
-                        new SeatDirectory() {
-                            @Override
-                            public String join(String name) {
-                                backends.put(name, ViewBackends.simple());
-                                return name;
-                            }
+        server = new ClassServer(
+                new InetSocketAddress("127.2.81.1", port),
+                Optional.empty(),
+                Optional.of(URI.create(PUBLIC)),
+                "K7M-2QX",
+                new SeatDirectory() {
+                    @Override
+                    public String join(String name) {
+                        backends.put(name, ViewBackends.simple());
+                        return name;
+                    }
 
-                            @Override
-                            public ViewBackend open(String token) {
-                                return Optional.ofNullable(backends.get(token))
-                                        .orElseThrow(() -> new WebException(401, "No seat."));
-                            }
-                        });
+                    @Override
+                    public ViewBackend open(String token) {
+                        return Optional.ofNullable(backends.get(token))
+                                .orElseThrow(() -> new WebException(401, "No seat."));
+                    }
+                });
     }
 
     @AfterEach
@@ -65,17 +64,10 @@ class ClassServerTest {
         server.close();
     }
 
-    private HttpResponse<String> post(String from, String token, String path, String json)
-            throws Exception {
+    private HttpResponse<String> post(String from, String token, String path, String json) throws Exception {
         return client.send(
                 HttpRequest.newBuilder(URI.create(origin + path))
-                        .headers(
-                                "Origin",
-                                from,
-                                "Authorization",
-                                "Bearer " + token,
-                                "Content-Type",
-                                "application/json")
+                        .headers("Origin", from, "Authorization", "Bearer " + token, "Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());

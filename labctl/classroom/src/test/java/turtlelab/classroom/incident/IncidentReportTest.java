@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 class IncidentReportTest {
     private static IncidentReport open(IncidentAttempt attempt) {
         return new IncidentReport(
-                new AttemptRecord(
-                        attempt, 65_000, List.of(), List.of(), AttemptRecord.State.OPEN, 0));
+                new AttemptRecord(attempt, 65_000, List.of(), List.of(), AttemptRecord.State.OPEN, 0));
     }
 
     @Test
@@ -19,21 +18,18 @@ class IncidentReportTest {
                 .contains("turtle3", "Clock 1:05", "Points so far: 100")
                 .doesNotContain("amnesia", "older copy");
         assertThat(report.json().toString()).doesNotContain("amnesia", "older copy", "replace");
-        assertThat(open(IncidentFixtures.ATTEMPT).json().path("name").asText())
-                .isEqualTo("amnesia");
+        assertThat(open(IncidentFixtures.ATTEMPT).json().path("name").asText()).isEqualTo("amnesia");
     }
 
     @Test
     void theTimeLineIsInOrderAndMarksStepsAndTheFirstSign() {
-        var steps =
-                List.of(
-                        IncidentFixtures.step(1_000, "status"),
-                        IncidentFixtures.step(2_000, "logs turtle3"),
-                        IncidentFixtures.step(3_000, "logs turtle1"),
-                        IncidentFixtures.step(61_000, "replace turtle3"));
+        var steps = List.of(
+                IncidentFixtures.step(1_000, "status"),
+                IncidentFixtures.step(2_000, "logs turtle3"),
+                IncidentFixtures.step(3_000, "logs turtle1"),
+                IncidentFixtures.step(61_000, "replace turtle3"));
         var attempt = IncidentFixtures.ATTEMPT.hinted(IncidentFixtures.ATTEMPT.began() + 1_500);
-        var attemptRecord =
-                IncidentFixtures.repaired(attempt, List.of(new Outage(62_000, 70_000)), steps);
+        var attemptRecord = IncidentFixtures.repaired(attempt, List.of(new Outage(62_000, 70_000)), steps);
         assertThat(new IncidentReport(attemptRecord).debrief(80))
                 .containsSequence(
                         "   0:01  labctl status",
@@ -50,12 +46,7 @@ class IncidentReportTest {
     void whatWasTypedCannotSteerTheTerminal() {
         var steps = List.of(IncidentFixtures.step(0, "ctl put \033[2J\u202e " + "x".repeat(5_000)));
         var lines =
-                new IncidentReport(
-                                IncidentFixtures.repaired(
-                                        IncidentFixtures.ATTEMPT, List.of(), steps))
-                        .debrief(80);
-        assertThat(String.join("\n", lines))
-                .contains("?[2J?")
-                .doesNotContain("\033", "x".repeat(200));
+                new IncidentReport(IncidentFixtures.repaired(IncidentFixtures.ATTEMPT, List.of(), steps)).debrief(80);
+        assertThat(String.join("\n", lines)).contains("?[2J?").doesNotContain("\033", "x".repeat(200));
     }
 }

@@ -8,16 +8,17 @@ import org.junit.jupiter.api.Test;
 
 class IncidentScoreTest {
     private static final IncidentAttempt ATTEMPT = IncidentFixtures.ATTEMPT;
-    private static final AttemptRecord CLEAN =
-            IncidentFixtures.repaired(ATTEMPT, List.of(), List.of());
+    private static final AttemptRecord CLEAN = IncidentFixtures.repaired(ATTEMPT, List.of(), List.of());
 
-    private static int points(
-            IncidentAttempt attempt, List<Outage> outages, List<IncidentStep> steps) {
-        return IncidentScore.of(IncidentFixtures.repaired(attempt, outages, steps)).points();
+    private static int points(IncidentAttempt attempt, List<Outage> outages, List<IncidentStep> steps) {
+        return IncidentScore.of(IncidentFixtures.repaired(attempt, outages, steps))
+                .points();
     }
 
     private static List<IncidentStep> steps(int count, String line) {
-        return IntStream.range(0, count).mapToObj(it -> IncidentFixtures.step(it, line)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(it -> IncidentFixtures.step(it, line))
+                .toList();
     }
 
     @Test
@@ -48,17 +49,17 @@ class IncidentScoreTest {
 
     @Test
     void aLossCostsFiftyOnceAlsoWhenItWasMadeGood() {
-        assertThat(IncidentScore.of(CLEAN.ended(AttemptRecord.State.REPAIRED, 9)).points())
+        assertThat(IncidentScore.of(CLEAN.ended(AttemptRecord.State.REPAIRED, 9))
+                        .points())
                 .isEqualTo(50);
-        var found =
-                ATTEMPT.with(IncidentAttempt.Kind.LOSS, "", 0)
-                        .with(IncidentAttempt.Kind.LOSS, "", 0);
+        var found = ATTEMPT.with(IncidentAttempt.Kind.LOSS, "", 0).with(IncidentAttempt.Kind.LOSS, "", 0);
         assertThat(points(found, List.of(), List.of())).isEqualTo(50);
     }
 
     @Test
     void givingUpAndWatchingTheSolutionLeaveNothing() {
-        assertThat(IncidentScore.of(CLEAN.ended(AttemptRecord.State.GIVEN_UP, 0)).points())
+        assertThat(IncidentScore.of(CLEAN.ended(AttemptRecord.State.GIVEN_UP, 0))
+                        .points())
                 .isZero();
         var solved = ATTEMPT.hinted(0).with(IncidentAttempt.Kind.SOLUTION, "", 0);
         assertThat(points(solved, List.of(), List.of())).isZero();

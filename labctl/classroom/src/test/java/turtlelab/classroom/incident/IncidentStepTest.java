@@ -44,17 +44,20 @@ class IncidentStepTest {
 
     @Test
     void whatIsRefusedIsNoStepButWhatFailsHalfWayIs() {
-        assertThat(new IncidentStep(0, List.of("replace", "turtle1"), 2).changes()).isFalse();
-        assertThat(new IncidentStep(0, List.of("replace", "turtle1"), 4).changes()).isTrue();
+        assertThat(new IncidentStep(0, List.of("replace", "turtle1"), 2).changes())
+                .isFalse();
+        assertThat(new IncidentStep(0, List.of("replace", "turtle1"), 4).changes())
+                .isTrue();
     }
 
     @Test
     void forceIsKnownAsAFlagAndAsASettingButNotAsAKey() {
-        assertThat(IncidentFixtures.step(0, "fault add kill all --force").forces()).isTrue();
-        assertThat(IncidentFixtures.step(0, "ctl member add n4 --force=true").forces()).isTrue();
-        assertThat(
-                        IncidentFixtures.step(0, "restart --set turtle1:force-new-cluster=true")
-                                .forces())
+        assertThat(IncidentFixtures.step(0, "fault add kill all --force").forces())
+                .isTrue();
+        assertThat(IncidentFixtures.step(0, "ctl member add n4 --force=true").forces())
+                .isTrue();
+        assertThat(IncidentFixtures.step(0, "restart --set turtle1:force-new-cluster=true")
+                        .forces())
                 .isTrue();
         assertThat(IncidentFixtures.step(0, "ctl put force 1").forces()).isFalse();
     }

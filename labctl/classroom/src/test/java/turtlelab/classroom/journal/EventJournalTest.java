@@ -34,7 +34,8 @@ class EventJournalTest {
     private final RecordingClock time = new RecordingClock();
     private final EventJournal journal = journal(_ -> {});
 
-    @TempDir Path lab;
+    @TempDir
+    Path lab;
 
     private EventJournal journal(Consumer<TimedEvent> sink) {
         var made = new EventJournal(this::now, time, Duration.ZERO, sink);
@@ -94,8 +95,7 @@ class EventJournalTest {
     }
 
     @Test
-    void aLaptopThatHasSleptForAnHourGetsAllThatHoldsAndNothingThatIsOver()
-            throws InterruptedException {
+    void aLaptopThatHasSleptForAnHourGetsAllThatHoldsAndNothingThatIsOver() throws InterruptedException {
         var asleep = journal.next(Optional.empty());
         journal.publish(node("t3", Health.STOPPED));
         pass(Duration.ofHours(1));
@@ -119,9 +119,7 @@ class EventJournalTest {
         var frame = next(before);
 
         assertThat(frame.kind()).isEqualTo(EventFeed.Kind.WHOLE);
-        assertThat(frame.json())
-                .hasSizeLessThan(2 * EventWindow.MAX_FRAME_SIZE)
-                .contains("t3 is paused");
+        assertThat(frame.json()).hasSizeLessThan(2 * EventWindow.MAX_FRAME_SIZE).contains("t3 is paused");
         assertThat(fold(events(frame)).events())
                 .containsExactlyInAnyOrderElementsOf(journal.view().events());
     }
@@ -157,10 +155,7 @@ class EventJournalTest {
     void theNextViewResumesFromATruncatedEventLog() throws Exception {
         var file = lab.resolve("kept/view.jsonl");
         var first = journal(new EventLogFile(file));
-        first.publish(
-                List.of(
-                        node("t3", Health.PAUSED),
-                        new LabEvent.Key(1, "secret", Optional.empty(), false)));
+        first.publish(List.of(node("t3", Health.PAUSED), new LabEvent.Key(1, "secret", Optional.empty(), false)));
         Files.writeString(file, "\n{\"type\":\"no", StandardOpenOption.APPEND);
         pass(Duration.ofMinutes(1));
 
@@ -170,7 +165,8 @@ class EventJournalTest {
         assertThat(second.next(Optional.empty()).json()).contains("t3 is paused");
         assertThat(second.view().condition("t1")).isEqualTo(Health.UNKNOWN);
         assertThat(file).content(UTF_8).doesNotContain("secret");
-        assertThat(new EventLogFile(file).read(now().plus(EventWindow.RETENTION))).isEmpty();
+        assertThat(new EventLogFile(file).read(now().plus(EventWindow.RETENTION)))
+                .isEmpty();
     }
 
     @Test
@@ -183,11 +179,10 @@ class EventJournalTest {
     @Test
     void aHeldMessageOutlastsTheWindowAndADeliveredOneDoesNot() throws InterruptedException {
         journal.publish(new LabEvent.Clock(0, true, ""));
-        journal.publish(
-                List.of(
-                        vote(41, LabEvent.Delivery.HELD),
-                        vote(42, LabEvent.Delivery.HELD),
-                        vote(41, LabEvent.Delivery.PASSED)));
+        journal.publish(List.of(
+                vote(41, LabEvent.Delivery.HELD),
+                vote(42, LabEvent.Delivery.HELD),
+                vote(41, LabEvent.Delivery.PASSED)));
         pass(Duration.ofMinutes(30));
         journal.publish(new LabEvent.Caption("later"));
 
@@ -197,7 +192,6 @@ class EventJournalTest {
     }
 
     private static LabEvent vote(long number, LabEvent.Delivery fate) {
-        return new LabEvent.Message(
-                number, "t1", "t2", "vote", 3, 8, 0, 0, Optional.empty(), fate, Map.of());
+        return new LabEvent.Message(number, "t1", "t2", "vote", 3, 8, 0, 0, Optional.empty(), fate, Map.of());
     }
 }

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 class LessonMarkdownTest {
     @Test
     void commandsAreLoneCodeItemsAndTheLinesOfShellFences() {
-        var text =
-                """
+        var text = """
                 Not `this`.
 
                 * `one`
@@ -32,10 +31,8 @@ class LessonMarkdownTest {
                 ```
                 """;
 
-        assertThat(LessonMarkdown.commands(text))
-                .containsExactly("one", "two halves", "three", "four");
-        assertThat(MarkdownHtml.of(text))
-                .contains("<li data-command=\"one\">", "<span data-command=\"three\">");
+        assertThat(LessonMarkdown.commands(text)).containsExactly("one", "two halves", "three", "four");
+        assertThat(MarkdownHtml.of(text)).contains("<li data-command=\"one\">", "<span data-command=\"three\">");
     }
 
     @Test
@@ -56,8 +53,7 @@ class LessonMarkdownTest {
 
     @Test
     void rawHtmlStaysText() {
-        assertThat(MarkdownHtml.of("<script>**a** <b>"))
-                .isEqualTo("<p>&lt;script&gt;<strong>a</strong> &lt;b&gt;</p>");
+        assertThat(MarkdownHtml.of("<script>**a** <b>")).isEqualTo("<p>&lt;script&gt;<strong>a</strong> &lt;b&gt;</p>");
         assertThat(MarkdownHtml.of("* `\"><b>`")).doesNotContain("<b>");
     }
 

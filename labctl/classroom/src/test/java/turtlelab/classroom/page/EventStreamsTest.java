@@ -32,12 +32,12 @@ class EventStreamsTest {
 
     @Test
     void beyondLoopbackReadingNeedsTheTokenToo() throws IOException {
-        try (var server =
-                ViewServer.start(new InetSocketAddress(0), ViewBackends.of(feed, hands))) {
+        try (var server = ViewServer.start(new InetSocketAddress(0), ViewBackends.of(feed, hands))) {
             var address = server.address();
             var events = new RawPageRequest(address, "GET", "/events");
 
-            assertThat(new RawPageRequest(address, "GET", "/").response().status()).isEqualTo(200);
+            assertThat(new RawPageRequest(address, "GET", "/").response().status())
+                    .isEqualTo(200);
             assertThat(events.response().status()).isEqualTo(401);
             assertThat(events.withTokenOf(address).beginning().body()).contains("whole");
         }
@@ -51,7 +51,8 @@ class EventStreamsTest {
 
         var samePort = new InetSocketAddress(ANY_PORT.getAddress(), old.getPort());
         try (var _ = ViewServer.start(samePort, ViewBackends.of(feed, hands))) {
-            assertThat(RawPageRequest.change(old, "/do", KILL).response().status()).isEqualTo(401);
+            assertThat(RawPageRequest.change(old, "/do", KILL).response().status())
+                    .isEqualTo(401);
         }
     }
 
@@ -80,9 +81,7 @@ class EventStreamsTest {
     void theTimeWithoutAReaderIsZeroWhileOneReads() throws IOException {
         var now = new AtomicReference<>(Instant.EPOCH);
         var eventStreams = new EventStreams(feed, now::get);
-        try (var server =
-                ViewServer.start(
-                        ANY_PORT, ViewBackends.of(eventStreams, hands), PageServer.IDLE_TIMEOUT)) {
+        try (var server = ViewServer.start(ANY_PORT, ViewBackends.of(eventStreams, hands), PageServer.IDLE_TIMEOUT)) {
             now.set(Instant.EPOCH.plusSeconds(3600));
             assertThat(server.idleTime()).isEqualTo(Duration.ofHours(1));
 
@@ -98,26 +97,18 @@ class EventStreamsTest {
         var asked = new AtomicBoolean();
         var left = new CountDownLatch(1);
         var large = new EventFeed.Frame("1-1", EventFeed.Kind.CHANGES, "x".repeat(100_000));
-        EventFeed flood =
-                _ -> {
-                    asked.set(true);
-                    return large;
-                };
+        EventFeed flood = _ -> {
+            asked.set(true);
+            return large;
+        };
         // The clock is read when a reader leaves.
-        var eventStreams =
-                new EventStreams(
-                        flood,
-                        () -> {
-                            if (asked.get()) {
-                                left.countDown();
-                            }
-                            return Instant.EPOCH;
-                        });
-        try (var server =
-                        ViewServer.start(
-                                ANY_PORT,
-                                ViewBackends.of(eventStreams, hands),
-                                Duration.ofSeconds(2));
+        var eventStreams = new EventStreams(flood, () -> {
+            if (asked.get()) {
+                left.countDown();
+            }
+            return Instant.EPOCH;
+        });
+        try (var server = ViewServer.start(ANY_PORT, ViewBackends.of(eventStreams, hands), Duration.ofSeconds(2));
                 var _ = new RawPageRequest(server.address(), "GET", "/events").send()) {
             assertThat(left.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         }

@@ -17,15 +17,15 @@ import turtlelab.classroom.state.ViewFixtures;
 class ReplayPageTest {
     private static final String MARKUP = "</script><img src=x onerror=alert(1)><!--";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aRecordedKeyStaysDataAndTheFileNamesNoOtherResource() throws IOException {
         var file = folder.resolve("recording");
         try (var recording = new RunRecording(() -> file)) {
             recording.add(
-                    new TimedEvent(1, new LabEvent.Key(2, MARKUP, Optional.of(MARKUP), false)),
-                    ViewFixtures.after());
+                    new TimedEvent(1, new LabEvent.Key(2, MARKUP, Optional.of(MARKUP), false)), ViewFixtures.after());
         }
 
         var html = ReplayPage.render(RunRecording.read(file));

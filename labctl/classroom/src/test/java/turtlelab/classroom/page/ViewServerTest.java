@@ -22,8 +22,7 @@ import turtlelab.classroom.action.LabAction;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class ViewServerTest {
-    static final InetSocketAddress ANY_PORT =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     static final String KILL = "{\"verb\":\"kill\",\"words\":[\"turtle1\"]}";
 
     private final SingleFrameFeed feed = new SingleFrameFeed();
@@ -67,8 +66,7 @@ class ViewServerTest {
         var answer = get("/events").beginning();
 
         assertThat(answer.head()).contains("text/event-stream", "Cache-Control: no-store");
-        assertThat(answer.body())
-                .isEqualTo("id: 7-1\nevent: whole\ndata: " + SingleFrameFeed.JSON + "\n");
+        assertThat(answer.body()).isEqualTo("id: 7-1\nevent: whole\ndata: " + SingleFrameFeed.JSON + "\n");
     }
 
     @Test
@@ -121,7 +119,9 @@ class ViewServerTest {
         assertRefused(get("/do").withTokenOf(address), 405);
         assertRefused(kill().with("Content-Type", "text/plain"), 415);
         assertRefused(RawPageRequest.change(address, "/do", padded(64 * 1024 + 1)), 413);
-        assertThat(RawPageRequest.change(address, "/do", padded(64 * 1024)).response().status())
+        assertThat(RawPageRequest.change(address, "/do", padded(64 * 1024))
+                        .response()
+                        .status())
                 .isEqualTo(200);
     }
 
@@ -156,26 +156,25 @@ class ViewServerTest {
         var answer = RawPageRequest.change(address, "/what-if", KILL).response();
 
         assertThat(answer.body())
-                .isEqualTo(
-                        "{\"command\":\"labctl kill turtle1\",\"safe\":true,"
-                                + "\"sentence\":\"Writes go on.\",\"without\":[\"turtle1\"]}");
+                .isEqualTo("{\"command\":\"labctl kill turtle1\",\"safe\":true,"
+                        + "\"sentence\":\"Writes go on.\",\"without\":[\"turtle1\"]}");
         assertThat(executor.done).isEmpty();
     }
 
     @Test
     void whatAGuardRefusesIsDoneByASecondRequestThatNamesItsSentence() throws IOException {
         var remove = "{\"verb\":\"remove\",\"words\":[\"turtle2\"]%s}";
-        var first = RawPageRequest.change(address, "/do", remove.replace("%s", "")).response();
+        var first =
+                RawPageRequest.change(address, "/do", remove.replace("%s", "")).response();
         assertThat(first.body()).contains("\"ending\":\"refused\"", RecordingActionExecutor.GUARD);
         assertThat(executor.done).isEmpty();
 
         var despite = ",\"despite\":\"" + RecordingActionExecutor.GUARD + "\"";
-        var second =
-                RawPageRequest.change(address, "/do", remove.replace("%s", despite)).response();
+        var second = RawPageRequest.change(address, "/do", remove.replace("%s", despite))
+                .response();
 
         assertThat(second.body()).contains("\"ending\":\"done\"");
-        assertThat(executor.done)
-                .containsExactly(new LabAction(LabAction.Type.REMOVE, List.of("turtle2")));
+        assertThat(executor.done).containsExactly(new LabAction(LabAction.Type.REMOVE, List.of("turtle2")));
     }
 
     @ParameterizedTest
@@ -194,8 +193,7 @@ class ViewServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"/page/ViewServer.class", "/room/index.html", "/web/../page/", "/web/no.js"})
+    @ValueSource(strings = {"/page/ViewServer.class", "/room/index.html", "/web/../page/", "/web/no.js"})
     void onlyTheFilesOfThePageAreServed(String path) throws IOException {
         assertThat(get(path).response().status()).isEqualTo(404);
     }

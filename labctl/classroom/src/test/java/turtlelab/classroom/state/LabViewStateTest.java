@@ -16,21 +16,16 @@ import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.classroom.event.LabEvent.RaftRole;
 
 class LabViewStateTest {
-    private static final LabEvent.Fault CUT =
-            new LabEvent.Fault(
-                    1,
-                    "isolate",
-                    "isolate t1",
-                    List.of(),
-                    List.of(new LabEvent.Link("t1", "t2")),
-                    Optional.empty());
+    private static final LabEvent.Fault CUT = new LabEvent.Fault(
+            1, "isolate", "isolate t1", List.of(), List.of(new LabEvent.Link("t1", "t2")), Optional.empty());
 
     private static String summary(LabEvent... events) {
         return new ViewCaption(after(events)).text();
     }
 
     private static List<String> described(LabViewState before, LabEvent event) {
-        return new ChangeDescriber(before).of(event).stream().map(LabEvent.Moment::text).toList();
+        return new ChangeDescriber(before)
+                .of(event).stream().map(LabEvent.Moment::text).toList();
     }
 
     private static LabEvent.Members members(LabEvent.Member... members) {
@@ -48,11 +43,7 @@ class LabViewStateTest {
 
     @Test
     void entriesOfANewLeaderReplaceThoseThatWereOnlyWritten() {
-        var viewState =
-                after(
-                        log("t1", 2, 1, 1, 2, 2, 2),
-                        log("t1", 2, 3, 3),
-                        new LabEvent.Faults(List.of(CUT)));
+        var viewState = after(log("t1", 2, 1, 1, 2, 2, 2), log("t1", 2, 3, 3), new LabEvent.Faults(List.of(CUT)));
 
         assertThat(new ViewTable(viewState).rows().getFirst())
                 .containsExactly("t1", "2", "leader", "3", "2", "2", "1 2 (3)", "isolate");
@@ -106,16 +97,14 @@ class LabViewStateTest {
                 .isEqualTo("No quorum: writes fail. 1 of 3 responds, 2 are needed for quorum.");
         assertThat(summary(node("t1", Health.UNKNOWN), node("t2", Health.UNKNOWN)))
                 .startsWith("No leader is reachable.");
-        assertThat(new ViewCaption(fold(healthy(3).subList(0, 1))).text())
-                .isEqualTo("Nothing is known yet.");
+        assertThat(new ViewCaption(fold(healthy(3).subList(0, 1))).text()).isEqualTo("Nothing is known yet.");
     }
 
     @Test
     void aResumedLeaderStepsDownButARestartedOneDoesNot() {
         var follows = role("t1", RaftRole.FOLLOWER, 3, "t2");
 
-        assertThat(described(after(node("t1", Health.PAUSED)), follows))
-                .containsExactly("t1 steps down");
+        assertThat(described(after(node("t1", Health.PAUSED)), follows)).containsExactly("t1 steps down");
         assertThat(described(after(node("t1", Health.STOPPED)), follows)).isEmpty();
     }
 
@@ -132,23 +121,19 @@ class LabViewStateTest {
         var struck = new LabEvent.Faults(List.of(CUT));
 
         assertThat(described(after(), struck)).containsExactly("fault: isolate t1");
-        assertThat(described(after(struck), new LabEvent.Faults(List.of())))
-                .containsExactly("healed: isolate t1");
-        assertThat(described(after(), new LabEvent.Clock(0.1, true, "")))
-                .containsExactly("time runs 10 times slower");
+        assertThat(described(after(struck), new LabEvent.Faults(List.of()))).containsExactly("healed: isolate t1");
+        assertThat(described(after(), new LabEvent.Clock(0.1, true, ""))).containsExactly("time runs 10 times slower");
     }
 
     @Test
     void twoClusterIdsAreReportedAndTheLargerClusterCounts() {
-        var view =
-                after(
-                        role("t2", RaftRole.LEADER, 2, "t2"),
-                        new LabEvent.Cluster("t1", "bb"),
-                        new LabEvent.Cluster("t2", "aa"),
-                        new LabEvent.Cluster("t3", "aa"));
+        var view = after(
+                role("t2", RaftRole.LEADER, 2, "t2"),
+                new LabEvent.Cluster("t1", "bb"),
+                new LabEvent.Cluster("t2", "aa"),
+                new LabEvent.Cluster("t3", "aa"));
 
-        assertThat(new ViewCaption(view).text())
-                .isEqualTo("2 separate clusters: aa (t2, t3) and bb (t1).");
+        assertThat(new ViewCaption(view).text()).isEqualTo("2 separate clusters: aa (t2, t3) and bb (t1).");
         assertThat(view.leader()).contains("t2");
     }
 
@@ -156,11 +141,11 @@ class LabViewStateTest {
     void theMemberListOfAnotherClusterRemovesNobody() {
         var one = new LabEvent.Member("1", "t1", false, true);
         var two = new LabEvent.Member("2", "t2", false, true);
-        var changes =
-                new ChangeDescriber(
-                        after(new LabEvent.Members(List.of(one, two), Optional.of("aa"))));
+        var changes = new ChangeDescriber(after(new LabEvent.Members(List.of(one, two), Optional.of("aa"))));
 
-        assertThat(changes.of(new LabEvent.Members(List.of(one), Optional.of("bb")))).isEmpty();
-        assertThat(changes.of(new LabEvent.Members(List.of(one), Optional.of("aa")))).hasSize(1);
+        assertThat(changes.of(new LabEvent.Members(List.of(one), Optional.of("bb"))))
+                .isEmpty();
+        assertThat(changes.of(new LabEvent.Members(List.of(one), Optional.of("aa"))))
+                .hasSize(1);
     }
 }

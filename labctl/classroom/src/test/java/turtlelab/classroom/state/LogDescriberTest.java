@@ -29,7 +29,6 @@ class LogDescriberTest {
         var commit = ViewFixtures.log("t2", 9, 9, 2);
 
         assertThat(describe(before, commit)).isEmpty();
-        assertThat(describe(before.with(PAUSED), commit))
-                .containsExactly("t2 commits “k”, up to index 9");
+        assertThat(describe(before.with(PAUSED), commit)).containsExactly("t2 commits “k”, up to index 9");
     }
 }

@@ -18,8 +18,7 @@ public final class ViewFixtures {
         var names = IntStream.rangeClosed(1, count).mapToObj(i -> "t" + i).toList();
         var events = new ArrayList<LabEvent>(List.of(new LabEvent.Lab("turtled", "local", names)));
         for (var name : names) {
-            events.add(
-                    role(name, name.equals("t1") ? RaftRole.LEADER : RaftRole.FOLLOWER, 2, "t1"));
+            events.add(role(name, name.equals("t1") ? RaftRole.LEADER : RaftRole.FOLLOWER, 2, "t1"));
             events.add(node(name, Health.HEALTHY));
         }
         return events;
@@ -50,11 +49,9 @@ public final class ViewFixtures {
 
     /** Entries of these terms, from an index on. */
     public static LabEvent.Log log(String name, long commit, long from, long... terms) {
-        var entries =
-                IntStream.range(0, terms.length)
-                        .mapToObj(i -> new LabEvent.Entry(from + i, terms[i], "put", "k"))
-                        .toList();
-        return new LabEvent.Log(
-                name, Optional.of(from + terms.length - 1), commit, commit, entries);
+        var entries = IntStream.range(0, terms.length)
+                .mapToObj(i -> new LabEvent.Entry(from + i, terms[i], "put", "k"))
+                .toList();
+        return new LabEvent.Log(name, Optional.of(from + terms.length - 1), commit, commit, entries);
     }
 }

@@ -13,8 +13,7 @@ public final class HostTools {
     private HostTools() {}
 
     /** An error message for the first program that is not on the {@code PATH}; empty if all are. */
-    public static Optional<String> findMissing(
-            Map<String, String> environment, String... programs) {
+    public static Optional<String> findMissing(Map<String, String> environment, String... programs) {
         return Stream.of(programs)
                 .filter(program -> !isOnPath(environment, program))
                 .findFirst()
@@ -39,7 +38,6 @@ public final class HostTools {
     }
 
     private static boolean isOnPath(Map<String, String> environment, String program) {
-        return folders(environment)
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        return folders(environment).anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 }

@@ -17,8 +17,7 @@ import turtlelab.common.text.AtomicFile;
 public record LabRelocation(Path original, Path current) {
 
     private static final String SETTINGS = "turtled.conf";
-    private static final Pattern DATA =
-            Pattern.compile("^ETCD_DATA_DIR=\"?(/[^\"\\n]+)", Pattern.MULTILINE);
+    private static final Pattern DATA = Pattern.compile("^ETCD_DATA_DIR=\"?(/[^\"\\n]+)", Pattern.MULTILINE);
 
     /**
      * Detects a move from the first node whose configuration names another path; empty if none

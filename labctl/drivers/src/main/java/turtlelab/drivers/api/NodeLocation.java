@@ -12,8 +12,7 @@ import java.util.List;
  * @param log stdout and stderr of the daemon
  * @param stamp exists when the node is provisioned
  */
-public record NodeLocation(
-        String address, List<String> alsoListensOn, Path conf, Path data, Path log, Path stamp) {
+public record NodeLocation(String address, List<String> alsoListensOn, Path conf, Path data, Path log, Path stamp) {
 
     public NodeLocation {
         alsoListensOn = List.copyOf(alsoListensOn);

@@ -18,15 +18,13 @@ public record NodeSpec(
     public NodeSpec {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "node name '%s': use a lower-case letter, then letters, digits and dashes"
-                            .formatted(name));
+                    "node name '%s': use a lower-case letter, then letters, digits and dashes".formatted(name));
         }
         checkAddress(name, local);
         checkAddress(name, vm);
         if (!local.startsWith("127.")) {
             throw new IllegalArgumentException(
-                    "node %s: local address %s is not a loopback address (127.x.y.z)"
-                            .formatted(name, local));
+                    "node %s: local address %s is not a loopback address (127.x.y.z)".formatted(name, local));
         }
     }
 
@@ -37,8 +35,7 @@ public record NodeSpec(
             valid = valid && BYTE.matcher(part).matches() && Integer.parseInt(part) <= 255;
         }
         if (!valid) {
-            throw new IllegalArgumentException(
-                    "node %s: '%s' is not an IPv4 address".formatted(name, address));
+            throw new IllegalArgumentException("node %s: '%s' is not an IPv4 address".formatted(name, address));
         }
     }
 }

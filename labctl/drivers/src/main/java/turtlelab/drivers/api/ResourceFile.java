@@ -44,8 +44,7 @@ public final class ResourceFile {
         try {
             var lines = Files.readAllLines(file);
             if (belongsToOtherLab(lines)) {
-                Files.delete(
-                        file); // delete now: the copy is undetectable once its paths are updated
+                Files.delete(file); // delete now: the copy is undetectable once its paths are updated
                 return List.of();
             }
             return lines;
@@ -64,7 +63,10 @@ public final class ResourceFile {
         }
         var others = relocation.get().original().resolve(file.getFileName());
         return Files.exists(others)
-                && Files.readString(others).lines().findFirst().equals(lines.stream().findFirst());
+                && Files.readString(others)
+                        .lines()
+                        .findFirst()
+                        .equals(lines.stream().findFirst());
     }
 
     /** Replaces the file atomically. */
@@ -105,7 +107,6 @@ public final class ResourceFile {
     }
 
     private LabException unusable(IOException e) {
-        return new LabException(
-                LabException.Kind.CONFIGURATION, "cannot use %s: %s".formatted(file, e), e);
+        return new LabException(LabException.Kind.CONFIGURATION, "cannot use %s: %s".formatted(file, e), e);
     }
 }

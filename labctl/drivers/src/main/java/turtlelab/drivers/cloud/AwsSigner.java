@@ -45,12 +45,7 @@ record AwsSigner(Credentials credentials, String scope) {
     }
 
     /** A request to sign, with headers sorted by lower-case name. */
-    record Request(
-            String method,
-            String path,
-            String query,
-            SortedMap<String, String> headers,
-            String body) {}
+    record Request(String method, String path, String query, SortedMap<String, String> headers, String body) {}
 
     /** Formats a time for {@code x-amz-date}. */
     static String date(Instant time) {
@@ -78,18 +73,11 @@ record AwsSigner(Credentials credentials, String scope) {
     }
 
     private static String canonical(Request request, String names) {
-        var headers =
-                request.headers().entrySet().stream()
-                        .map(header -> header.getKey() + ":" + header.getValue().strip() + "\n")
-                        .collect(Collectors.joining());
+        var headers = request.headers().entrySet().stream()
+                .map(header -> header.getKey() + ":" + header.getValue().strip() + "\n")
+                .collect(Collectors.joining());
         return String.join(
-                "\n",
-                request.method(),
-                request.path(),
-                request.query(),
-                headers,
-                names,
-                hash(request.body()));
+                "\n", request.method(), request.path(), request.query(), headers, names, hash(request.body()));
     }
 
     private static String hash(String text) {

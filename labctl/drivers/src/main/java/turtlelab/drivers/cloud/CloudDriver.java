@@ -33,8 +33,7 @@ public final class CloudDriver implements MachineDriver {
             "it has no public address. Unless this machine is in its network: `labctl down`, then"
                     + " public-address: true in cloud.yaml";
     private static final String SSH_HINT =
-            "check user and key-file in cloud.yaml, and allow port 22 from here in its security"
-                    + " groups";
+            "check user and key-file in cloud.yaml, and allow port 22 from here in its security" + " groups";
 
     private final Path state;
     private final SystemdUnit unit;
@@ -56,8 +55,7 @@ public final class CloudDriver implements MachineDriver {
         this.unit = new SystemdUnit(this.state);
         this.profile = CloudProfile.loadNearest(this.state);
         var ec2 = new Ec2Client(profile, Credentials.from(environment), clocks);
-        this.fleet =
-                new InstanceFleet(ec2, new LaunchRequestStore(this.state, profile.api()), clocks);
+        this.fleet = new InstanceFleet(ec2, new LaunchRequestStore(this.state, profile.api()), clocks);
         this.ssh = HostTools.find(environment, "ssh");
     }
 
@@ -83,8 +81,9 @@ public final class CloudDriver implements MachineDriver {
     @Override
     public void create(List<NodeSpec> nodes, Consumer<String> progress) {
         nodes.forEach(profile::checkAddress);
-        var launchers =
-                nodes.stream().map(node -> new InstanceLauncher(fleet, node, progress)).toList();
+        var launchers = nodes.stream()
+                .map(node -> new InstanceLauncher(fleet, node, progress))
+                .toList();
         launchers.forEach(InstanceLauncher::request);
         for (var launcher : launchers) {
             var node = launcher.node();
@@ -101,13 +100,8 @@ public final class CloudDriver implements MachineDriver {
     private void awaitShell(NodeSpec node, Ec2Instance instance) {
         if (!fleet.await(InstanceLauncher.TIMEOUT, () -> isReachable(node))) {
             var cause = instance.publicAddress().isEmpty() ? NO_PUBLIC_ADDRESS : SSH_HINT;
-            throw LabException.unavailable(
-                    "%s is not reachable over ssh as %s after %d s: %s"
-                            .formatted(
-                                    node.name(),
-                                    profile.user(),
-                                    InstanceLauncher.TIMEOUT.toSeconds(),
-                                    cause));
+            throw LabException.unavailable("%s is not reachable over ssh as %s after %d s: %s"
+                    .formatted(node.name(), profile.user(), InstanceLauncher.TIMEOUT.toSeconds(), cause));
         }
     }
 
@@ -138,25 +132,18 @@ public final class CloudDriver implements MachineDriver {
 
     @Override
     public List<String> sshArgs(NodeSpec node) {
-        var instance =
-                instance(node)
-                        .orElseThrow(
-                                () ->
-                                        new MachineLostException(
-                                                ("no instance of %s is running: `labctl up` creates"
-                                                                + " it")
-                                                        .formatted(node.name())));
-        var args =
-                new ArrayList<>(
-                        List.of(
-                                ssh,
-                                "-oBatchMode=yes",
-                                "-oConnectTimeout=15",
-                                "-oStrictHostKeyChecking=accept-new",
-                                SshShell.pathOption("UserKnownHostsFile", knownHosts()),
-                                "-oHostKeyAlias=" + instance.id(), // addresses are reused
-                                "-l",
-                                profile.user()));
+        var instance = instance(node)
+                .orElseThrow(() -> new MachineLostException(
+                        ("no instance of %s is running: `labctl up` creates" + " it").formatted(node.name())));
+        var args = new ArrayList<>(List.of(
+                ssh,
+                "-oBatchMode=yes",
+                "-oConnectTimeout=15",
+                "-oStrictHostKeyChecking=accept-new",
+                SshShell.pathOption("UserKnownHostsFile", knownHosts()),
+                "-oHostKeyAlias=" + instance.id(), // addresses are reused
+                "-l",
+                profile.user()));
         if (!profile.keyFile().isEmpty()) {
             args.addAll(List.of("-oIdentitiesOnly=yes", "-i", profile.keyFile()));
         }

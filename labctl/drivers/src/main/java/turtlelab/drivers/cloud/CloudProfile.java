@@ -44,8 +44,7 @@ record CloudProfile(
     CloudProfile {
         groups = List.copyOf(groups);
         if (!api.matches("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?")) {
-            throw new IllegalArgumentException(
-                    "api: '%s' is not a URL such as https://HOST".formatted(api));
+            throw new IllegalArgumentException("api: '%s' is not a URL such as https://HOST".formatted(api));
         }
     }
 
@@ -57,10 +56,9 @@ record CloudProfile(
      */
     void checkAddress(NodeSpec node) {
         if (api.contains(".amazonaws.com") && node.vm().matches(".*[.](0[.][0-3]|255[.]255)")) {
-            throw LabException.invalid(
-                    ("%s: AWS reserves %s in every subnet. Let the vm addresses in lab.yaml"
-                                    + " begin at .4 or later, as in labs/cloud-lab.yaml")
-                            .formatted(node.name(), node.vm()));
+            throw LabException.invalid(("%s: AWS reserves %s in every subnet. Let the vm addresses in lab.yaml"
+                            + " begin at .4 or later, as in labs/cloud-lab.yaml")
+                    .formatted(node.name(), node.vm()));
         }
     }
 
@@ -76,9 +74,7 @@ record CloudProfile(
                 return YamlFile.read(file).as(RawProfile.class, RawProfile::profile);
             }
         }
-        throw LabException.invalid(
-                "no %s beside the lab's file: create it to configure the instances"
-                        .formatted(FILE));
+        throw LabException.invalid("no %s beside the lab's file: create it to configure the instances".formatted(FILE));
     }
 
     /** The file's content before validation. */

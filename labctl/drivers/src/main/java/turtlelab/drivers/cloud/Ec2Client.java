@@ -99,13 +99,11 @@ final class Ec2Client {
     /** A public address requires a network interface, which must then hold all network settings. */
     private void network(Map<String, String> call, NodeSpec node) {
         var prefix = profile.publicAddress().isPresent() ? "NetworkInterface.1." : "";
-        profile.publicAddress()
-                .ifPresent(
-                        wanted -> {
-                            call.put(prefix + "DeviceIndex", "0");
-                            call.put(prefix + "DeleteOnTermination", "true");
-                            call.put(prefix + "AssociatePublicIpAddress", wanted.toString());
-                        });
+        profile.publicAddress().ifPresent(wanted -> {
+            call.put(prefix + "DeviceIndex", "0");
+            call.put(prefix + "DeleteOnTermination", "true");
+            call.put(prefix + "AssociatePublicIpAddress", wanted.toString());
+        });
         call.put(prefix + "SubnetId", profile.subnet());
         call.put(prefix + "PrivateIpAddress", node.vm());
         for (int i = 0; i < profile.groups().size(); i++) {

@@ -24,8 +24,7 @@ final class Ec2Responses {
     static List<Ec2Instance> instances(String xml) {
         try {
             var response = parse(xml);
-            if (!response.getTagName()
-                    .endsWith("InstancesResponse")) { // do not mistake it for an empty list
+            if (!response.getTagName().endsWith("InstancesResponse")) { // do not mistake it for an empty list
                 throw new SAXException("<" + response.getTagName() + "> is not an instance list");
             }
             return elements(response.getElementsByTagName("instanceId")).stream()
@@ -98,7 +97,9 @@ final class Ec2Responses {
     }
 
     private static Optional<Element> child(Element element, String name) {
-        return children(element).stream().filter(it -> it.getTagName().equals(name)).findFirst();
+        return children(element).stream()
+                .filter(it -> it.getTagName().equals(name))
+                .findFirst();
     }
 
     private static List<Element> children(Element element) {

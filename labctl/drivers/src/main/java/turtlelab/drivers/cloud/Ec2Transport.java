@@ -28,11 +28,10 @@ final class Ec2Transport {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_ATTEMPTS = 6;
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(Duration.ofSeconds(5))
-                    .build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(5))
+            .build();
     private final URI api;
     private final Credentials credentials;
     private final AwsSigner signer;
@@ -51,10 +50,9 @@ final class Ec2Transport {
      * @throws Ec2Exception if the call fails
      */
     String send(Map<String, String> call) {
-        var body =
-                call.entrySet().stream()
-                        .map(it -> it.getKey() + "=" + URLEncoder.encode(it.getValue(), UTF_8))
-                        .collect(Collectors.joining("&"));
+        var body = call.entrySet().stream()
+                .map(it -> it.getKey() + "=" + URLEncoder.encode(it.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
         try {
             return send(call.getOrDefault("Action", ""), body);
         } catch (InterruptedException _) {
@@ -76,18 +74,13 @@ final class Ec2Transport {
                 boolean hasFailed = response.statusCode() >= 500 && !code.equals(THROTTLED);
                 noEffect &= !hasFailed;
                 if (tries == MAX_ATTEMPTS || !(hasFailed || code.equals(THROTTLED))) {
-                    throw new Ec2Exception(
-                            "the cloud refuses %s: %s".formatted(action, error), code, noEffect);
+                    throw new Ec2Exception("the cloud refuses %s: %s".formatted(action, error), code, noEffect);
                 }
             } catch (IOException e) {
-                noEffect &=
-                        e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
+                noEffect &= e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
                 if (tries == MAX_ATTEMPTS) {
                     throw new Ec2Exception(
-                            "the cloud at %s cannot be reached: %s"
-                                    .formatted(api, IoErrors.describe(e)),
-                            "",
-                            noEffect);
+                            "the cloud at %s cannot be reached: %s".formatted(api, IoErrors.describe(e)), "", noEffect);
                 }
             }
             clocks.time().pause(Duration.ofSeconds(1L << (tries - 1)));
@@ -101,8 +94,7 @@ final class Ec2Transport {
         if (!credentials.session().isEmpty()) {
             headers.put("x-amz-security-token", credentials.session());
         }
-        var request =
-                HttpRequest.newBuilder(api).timeout(TIMEOUT).POST(BodyPublishers.ofString(body));
+        var request = HttpRequest.newBuilder(api).timeout(TIMEOUT).POST(BodyPublishers.ofString(body));
         headers.forEach(request::header);
         headers.put("host", host(api));
         var path = api.getRawPath().isEmpty() ? "/" : api.getRawPath();

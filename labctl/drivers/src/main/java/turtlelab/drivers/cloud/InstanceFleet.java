@@ -54,12 +54,8 @@ record InstanceFleet(Ec2Client ec2, LaunchRequestStore requests, Ec2Client.Clock
         var open = requests.all();
         var listed = new ArrayList<>(ec2.tagged(requests.tag()));
         listed.stream()
-                .filter(
-                        it ->
-                                !it.isTerminated()
-                                        && open.stream().noneMatch(request -> request.matches(it)))
-                .forEach(
-                        it -> requests.save(new LaunchRequest(it.node(), it.id(), it.id(), now())));
+                .filter(it -> !it.isTerminated() && open.stream().noneMatch(request -> request.matches(it)))
+                .forEach(it -> requests.save(new LaunchRequest(it.node(), it.id(), it.id(), now())));
         for (var request : open) {
             if (!request.id().isEmpty() && listed.stream().noneMatch(request::matches)) {
                 listed.addAll(ec2.withId(request.id()));
@@ -76,20 +72,20 @@ record InstanceFleet(Ec2Client ec2, LaunchRequestStore requests, Ec2Client.Clock
     void terminate(List<NodeSpec> nodes) {
         if (!await(TERMINATE_TIMEOUT, () -> tryTerminate(nodes))) {
             throw LabException.unavailable(
-                    ("not confirmed terminated, and may still cost money: %s. Run `labctl down`"
-                                    + " again")
+                    ("not confirmed terminated, and may still cost money: %s. Run `labctl down`" + " again")
                             .formatted(requests.of(nodes)));
         }
     }
 
     /** An error for one instance does not leave the others running. */
     private boolean tryTerminate(List<NodeSpec> nodes) {
-        var left = refresh(nodes).stream().filter(it -> !it.is(Ec2Instance::isTerminated)).toList();
+        var left = refresh(nodes).stream()
+                .filter(it -> !it.is(Ec2Instance::isTerminated))
+                .toList();
         var errors = new ArrayList<Ec2Exception>();
         for (var launchStatus : left) {
             try {
-                if (!launchStatus.request().id().isEmpty()
-                        && !launchStatus.is(Ec2Instance::isGone)) {
+                if (!launchStatus.request().id().isEmpty() && !launchStatus.is(Ec2Instance::isGone)) {
                     ec2.terminate(launchStatus.request().id());
                 }
             } catch (Ec2Exception e) {

@@ -15,18 +15,16 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
     void request() {
         if (!fleet.await(TIMEOUT, this::tryRequest)) {
             throw LabException.unavailable(
-                    ("another instance uses the address %s: terminate it, or choose another in"
-                                    + " lab.yaml")
+                    ("another instance uses the address %s: terminate it, or choose another in" + " lab.yaml")
                             .formatted(node.vm()));
         }
     }
 
     private boolean tryRequest() {
-        var open =
-                refresh().stream()
-                        .filter(it -> !it.is(Ec2Instance::isGone))
-                        .map(InstanceFleet.LaunchStatus::request)
-                        .findFirst();
+        var open = refresh().stream()
+                .filter(it -> !it.is(Ec2Instance::isGone))
+                .map(InstanceFleet.LaunchStatus::request)
+                .findFirst();
         if (open.isEmpty()) {
             return send(LaunchRequest.fresh(node.name(), fleet.now()), true);
         }
@@ -63,9 +61,8 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
             if (!e.isRejection()) {
                 throw e;
             }
-            progress.accept(
-                    "%s: the image's volumes may outlive the instance, since %s"
-                            .formatted(node.name(), e.getMessage()));
+            progress.accept("%s: the image's volumes may outlive the instance, since %s"
+                    .formatted(node.name(), e.getMessage()));
             return List.of();
         }
     }
@@ -75,8 +72,7 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
         var running = new ArrayList<Ec2Instance>();
         if (!fleet.await(TIMEOUT, () -> running.addAll(running()))) {
             throw LabException.unavailable(
-                    "the instance of %s is not running after %d s"
-                            .formatted(node.name(), TIMEOUT.toSeconds()));
+                    "the instance of %s is not running after %d s".formatted(node.name(), TIMEOUT.toSeconds()));
         }
         return running.getFirst();
     }
@@ -85,12 +81,10 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
         var statuses = refresh();
         var instances = statuses.stream().flatMap(it -> it.instance().stream()).toList();
         if (statuses.stream().allMatch(it -> it.is(Ec2Instance::isGone))) {
-            var reason =
-                    instances.isEmpty()
-                            ? "it is gone; run `labctl up` again"
-                            : instances.getLast().reason();
-            throw LabException.unavailable(
-                    "the instance of %s did not come up: %s".formatted(node.name(), reason));
+            var reason = instances.isEmpty()
+                    ? "it is gone; run `labctl up` again"
+                    : instances.getLast().reason();
+            throw LabException.unavailable("the instance of %s did not come up: %s".formatted(node.name(), reason));
         }
         instances.stream().filter(Ec2Instance::isStopped).forEach(this::start);
         return instances.stream().filter(Ec2Instance::isRunning).toList();

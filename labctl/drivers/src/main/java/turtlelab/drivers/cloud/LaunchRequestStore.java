@@ -28,12 +28,11 @@ final class LaunchRequestStore {
 
     /** The lab's unique tag, which exists from before its first instance until after its last. */
     String tag() {
-        tag.locked(
-                () -> {
-                    if (!exists()) {
-                        tag.write(List.of(UUID.randomUUID().toString()));
-                    }
-                });
+        tag.locked(() -> {
+            if (!exists()) {
+                tag.write(List.of(UUID.randomUUID().toString()));
+            }
+        });
         return tag.lines().getFirst();
     }
 
@@ -45,9 +44,8 @@ final class LaunchRequestStore {
     List<LaunchRequest> all() {
         var lines = open.lines();
         if (lines.size() > 1 && !lines.getFirst().equals(api)) {
-            throw LabException.invalid(
-                    "this lab's instances are at %s: name that api in %s until the lab is down"
-                            .formatted(lines.getFirst(), CloudProfile.FILE));
+            throw LabException.invalid("this lab's instances are at %s: name that api in %s until the lab is down"
+                    .formatted(lines.getFirst(), CloudProfile.FILE));
         }
         return lines.stream().skip(1).map(LaunchRequest::parse).toList();
     }
@@ -68,16 +66,15 @@ final class LaunchRequestStore {
     }
 
     private void replace(LaunchRequest request, List<String> by) {
-        open.locked(
-                () -> {
-                    var lines = new ArrayList<>(List.of(api));
-                    all().stream()
-                            .filter(it -> !it.token().equals(request.token()))
-                            .map(LaunchRequest::line)
-                            .forEach(lines::add);
-                    lines.addAll(by);
-                    open.write(lines);
-                });
+        open.locked(() -> {
+            var lines = new ArrayList<>(List.of(api));
+            all().stream()
+                    .filter(it -> !it.token().equals(request.token()))
+                    .map(LaunchRequest::line)
+                    .forEach(lines::add);
+            lines.addAll(by);
+            open.write(lines);
+        });
     }
 
     /** Deletes the files; no request may be open. */

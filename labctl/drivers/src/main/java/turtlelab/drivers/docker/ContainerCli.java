@@ -35,14 +35,11 @@ record ContainerCli(String program) {
      */
     static Optional<ContainerCli> of(Map<String, String> environment) {
         var configured = environment.get(PROGRAM_VARIABLE);
-        var installed =
-                (configured == null ? KNOWN : List.of(configured))
-                        .stream().flatMap(name -> find(name, environment).stream()).toList();
+        var installed = (configured == null ? KNOWN : List.of(configured))
+                .stream().flatMap(name -> find(name, environment).stream()).toList();
         return installed.stream()
-                .filter(
-                        it ->
-                                installed.size() == 1
-                                        || SHELL.run(it.command(PROBE_ARGS)).succeeded())
+                .filter(it -> installed.size() == 1
+                        || SHELL.run(it.command(PROBE_ARGS)).succeeded())
                 .findFirst()
                 .or(() -> installed.stream().findFirst());
     }
@@ -60,10 +57,9 @@ record ContainerCli(String program) {
     static Optional<String> unmetRequirement(Map<String, String> environment) {
         return of(environment).isPresent()
                 ? Optional.empty()
-                : Optional.of(
-                        "neither `docker` nor `podman` is on the PATH (or "
-                                + PROGRAM_VARIABLE
-                                + " names another): install one, or use --driver local");
+                : Optional.of("neither `docker` nor `podman` is on the PATH (or "
+                        + PROGRAM_VARIABLE
+                        + " names another): install one, or use --driver local");
     }
 
     /**
@@ -73,11 +69,8 @@ record ContainerCli(String program) {
      */
     static ContainerCli require(Map<String, String> environment) {
         return of(environment)
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        "driver docker: "
-                                                + unmetRequirement(environment).orElse("")));
+                .orElseThrow(() -> LabException.invalid(
+                        "driver docker: " + unmetRequirement(environment).orElse("")));
     }
 
     /**
@@ -91,13 +84,10 @@ record ContainerCli(String program) {
         return Files.isExecutable(file)
                 ? new ContainerCli(program)
                 : find(String.valueOf(file.getFileName()), environment)
-                        .orElseThrow(
-                                () ->
-                                        new MachineLostException(
-                                                ("%s created this lab's containers but is missing:"
-                                                     + " install it again, since only it can remove"
-                                                     + " them")
-                                                        .formatted(program)));
+                        .orElseThrow(() -> new MachineLostException(("%s created this lab's containers but is missing:"
+                                        + " install it again, since only it can remove"
+                                        + " them")
+                                .formatted(program)));
     }
 
     /** Builds a command with these arguments. */
@@ -133,9 +123,8 @@ record ContainerCli(String program) {
     String query(List<String> args) {
         var output = SHELL.run(command(args));
         if (!output.succeeded()) {
-            throw new MachineLostException(
-                    "%s cannot list containers: start it and try again. Its output: %s"
-                            .formatted(program, output.err().strip()));
+            throw new MachineLostException("%s cannot list containers: start it and try again. Its output: %s"
+                    .formatted(program, output.err().strip()));
         }
         return output.out().strip();
     }

@@ -17,8 +17,7 @@ enum ContainerMode {
     /** In a virtual machine that keeps the owners of files, as on a Mac and in WSL. */
     APART;
 
-    private static final String DOCKER_INFO =
-            "{{.OperatingSystem}} {{.KernelVersion}} {{.SecurityOptions}}";
+    private static final String DOCKER_INFO = "{{.OperatingSystem}} {{.KernelVersion}} {{.SecurityOptions}}";
 
     /** Detects the mode of the containers that this program would create. */
     static ContainerMode of(ContainerCli cli) {

@@ -13,8 +13,7 @@ import turtlelab.drivers.exec.LabException;
 record ContainerNetwork(String prefix) {
 
     private static final String FOLDER = "turtlelab.folder";
-    private static final String OWNER =
-            "{{index .Labels \"turtlelab\"}} {{index .Labels \"" + FOLDER + "\"}}";
+    private static final String OWNER = "{{index .Labels \"turtlelab\"}} {{index .Labels \"" + FOLDER + "\"}}";
 
     /**
      * The network of these nodes.
@@ -25,8 +24,7 @@ record ContainerNetwork(String prefix) {
         var prefix = prefix(nodes.getFirst());
         for (var node : nodes) {
             if (!prefix(node).equals(prefix)) {
-                throw invalidAddress(
-                        node, "is not on the network %s0/24 of the others".formatted(prefix));
+                throw invalidAddress(node, "is not on the network %s0/24 of the others".formatted(prefix));
             }
             if (node.vm().equals(prefix + 1)) {
                 throw invalidAddress(node, "is the network's own gateway");
@@ -41,8 +39,7 @@ record ContainerNetwork(String prefix) {
 
     private static LabException invalidAddress(NodeSpec node, String what) {
         return LabException.invalid(
-                "%s: vm address %s %s: choose another in lab.yaml"
-                        .formatted(node.name(), node.vm(), what));
+                "%s: vm address %s %s: choose another in lab.yaml".formatted(node.name(), node.vm(), what));
     }
 
     /** {@code etcdnet}, with the prefix appended if it differs from {@code labs/etcdnet.yaml}. */
@@ -70,12 +67,10 @@ record ContainerNetwork(String prefix) {
     }
 
     private LabException taken(ContainerCli cli, String owner) {
-        var whose =
-                owner.isEmpty()
-                        ? "another owner"
-                        : "the lab that was created in " + owner.substring(owner.indexOf(' ') + 1);
-        return LabException.refused(
-                "there is a network %s already, of %s: take that lab down, or `%s network rm %1$s`"
-                        .formatted(name(), whose, cli.program()));
+        var whose = owner.isEmpty()
+                ? "another owner"
+                : "the lab that was created in " + owner.substring(owner.indexOf(' ') + 1);
+        return LabException.refused("there is a network %s already, of %s: take that lab down, or `%s network rm %1$s`"
+                .formatted(name(), whose, cli.program()));
     }
 }

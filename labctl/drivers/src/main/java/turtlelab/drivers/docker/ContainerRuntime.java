@@ -19,11 +19,7 @@ import turtlelab.drivers.api.NodeSpec;
  *     which publish the client port unchanged on each node's {@code local} address
  */
 record ContainerRuntime(
-        ContainerCli cli,
-        String lab,
-        String context,
-        ContainerMode mode,
-        Optional<PublishedPorts> ports) {
+        ContainerCli cli, String lab, String context, ContainerMode mode, Optional<PublishedPorts> ports) {
 
     private static final String LABEL = "turtlelab";
     private static final String SOURCE = "{{range .Mounts}}{{.Source}}{{end}}";
@@ -35,8 +31,7 @@ record ContainerRuntime(
     /** The runtime that a new lab of this name would use. */
     static ContainerRuntime of(Map<String, String> environment, String lab) {
         var cli = ContainerCli.require(environment);
-        return new ContainerRuntime(
-                cli, lab, context(environment), ContainerMode.of(cli), Optional.empty());
+        return new ContainerRuntime(cli, lab, context(environment), ContainerMode.of(cli), Optional.empty());
     }
 
     /** The runtime of a new lab, with ports for these nodes if it has to publish them. */
@@ -47,7 +42,8 @@ record ContainerRuntime(
     /** Takes over the lab's peer port, which is unknown until a node has this settings file. */
     ContainerRuntime withPeerPortOf(Path settings) {
         return ports.filter(_ -> Files.exists(settings))
-                .map(it -> with(new PublishedPorts(it.base(), ListenPorts.read(settings).peer())))
+                .map(it -> with(
+                        new PublishedPorts(it.base(), ListenPorts.read(settings).peer())))
                 .orElse(this);
     }
 
@@ -74,8 +70,7 @@ record ContainerRuntime(
     /** The lines of the lab's resource file. */
     List<String> lines() {
         return Stream.concat(
-                        Stream.of(lab, cli.program(), context, mode.name()),
-                        ports.map(PublishedPorts::line).stream())
+                        Stream.of(lab, cli.program(), context, mode.name()), ports.map(PublishedPorts::line).stream())
                 .toList();
     }
 
@@ -91,10 +86,7 @@ record ContainerRuntime(
             return List.of();
         }
         var inside = ListenPorts.read(settings);
-        var published =
-                ports.isPresent()
-                        ? List.of(inside.client(), inside.peer())
-                        : List.of(inside.client());
+        var published = ports.isPresent() ? List.of(inside.client(), inside.peer()) : List.of(inside.client());
         return published.stream()
                 .map(port -> "--publish=" + endpoint(node, port) + ":" + port)
                 .toList();
@@ -139,12 +131,12 @@ record ContainerRuntime(
         var existing = list("ps", "--all", "{{.Names}}");
         var networks = list("network", "ls", "{{.Name}}");
         if (existing.isEmpty() && networks.isEmpty() && !context.equals(context(environment))) {
-            throw new MachineLostException(
-                    ("%s shows nothing of this lab to %s, but it was created by %s: take it down"
-                                    + " with the same user and settings")
-                            .formatted(cli.program(), context(environment), context));
+            throw new MachineLostException(("%s shows nothing of this lab to %s, but it was created by %s: take it down"
+                            + " with the same user and settings")
+                    .formatted(cli.program(), context(environment), context));
         }
-        var ours = nodes.stream().map(this::container).filter(existing::contains).toList();
+        var ours =
+                nodes.stream().map(this::container).filter(existing::contains).toList();
         ours.forEach(it -> cli.expect(List.of("rm", "--force", "--volumes", it)));
         if (ours.size() < existing.size()) {
             return false;

@@ -26,8 +26,7 @@ record ContainerShell(ContainerCli cli, String container) implements Shell {
     }
 
     @Override
-    public ShellOutput stream(ShellCommand command, Consumer<String> line)
-            throws InterruptedException {
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return HOST.stream(command, line);
     }
 
@@ -39,8 +38,7 @@ record ContainerShell(ContainerCli cli, String container) implements Shell {
     @Override
     public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
         var args = new ArrayList<>(List.of("exec", "--interactive"));
-        command.environment()
-                .forEach((key, value) -> args.addAll(List.of("--env", key + "=" + value)));
+        command.environment().forEach((key, value) -> args.addAll(List.of("--env", key + "=" + value)));
         args.add(container);
         args.addAll(command.args());
         return HOST.attach(cli.command(args), streams);

@@ -37,8 +37,7 @@ public final class DockerDriver implements Driver {
 
     private static final String IMAGE = "localhost/turtlelab/turtled";
     private static final long KIB = 1024;
-    private static final String STATE_FORMAT =
-            "{{.State.Running}} {{.State.Paused}} {{.State.Pid}}";
+    private static final String STATE_FORMAT = "{{.State.Running}} {{.State.Paused}} {{.State.Pid}}";
 
     private final Map<String, String> environment;
     private final Path state;
@@ -82,9 +81,8 @@ public final class DockerDriver implements Driver {
 
     @Override
     public Set<DriverCapability> capabilities() {
-        boolean mayEnter =
-                "root".equals(System.getProperty("user.name"))
-                        && HostTools.findMissing(environment, "nft", "nsenter").isEmpty();
+        boolean mayEnter = "root".equals(System.getProperty("user.name"))
+                && HostTools.findMissing(environment, "nft", "nsenter").isEmpty();
         return mayEnter
                 ? Set.of(DriverCapability.KILL, DriverCapability.PAUSE, DriverCapability.FIREWALL)
                 : Set.of(DriverCapability.KILL, DriverCapability.PAUSE);
@@ -93,24 +91,13 @@ public final class DockerDriver implements Driver {
     /** Runs the host's nft in the container's network namespace, which is new at each start. */
     @Override
     public Optional<Shell> firewall(NodeSpec node) {
-        return process(node)
-                .map(
-                        it -> {
-                            // If containers run in a VM, this PID belongs to an unrelated host
-                            // process.
-                            var args = "/proc/%d/cmdline".formatted(it.pid());
-                            host.expect(
-                                    ShellCommand.of(
-                                            "grep", "-qF", location(node).conf().toString(), args));
-                            return new PrefixShell(
-                                    host,
-                                    List.of(
-                                            "nsenter",
-                                            "--net",
-                                            "--target",
-                                            String.valueOf(it.pid()),
-                                            "--"));
-                        });
+        return process(node).map(it -> {
+            // If containers run in a VM, this PID belongs to an unrelated host
+            // process.
+            var args = "/proc/%d/cmdline".formatted(it.pid());
+            host.expect(ShellCommand.of("grep", "-qF", location(node).conf().toString(), args));
+            return new PrefixShell(host, List.of("nsenter", "--net", "--target", String.valueOf(it.pid()), "--"));
+        });
     }
 
     @Override
@@ -154,8 +141,7 @@ public final class DockerDriver implements Driver {
     private static void checkImage(ContainerCli cli) {
         if (cli.inspect("image", IMAGE, "{{.Os}}").isEmpty()) {
             throw LabException.invalid(
-                    "%s has no image %s: run packaging/container, which makes it"
-                            .formatted(cli.program(), IMAGE));
+                    "%s has no image %s: run packaging/container, which makes it".formatted(cli.program(), IMAGE));
         }
     }
 
@@ -175,11 +161,10 @@ public final class DockerDriver implements Driver {
 
     /** Its environment is a file, since a container's own is fixed when it is created. */
     private String daemon(NodeSpec node) {
-        var turtled = ShellCommand.of("turtled", "--env-file", location(node).conf().toString());
+        var turtled =
+                ShellCommand.of("turtled", "--env-file", location(node).conf().toString());
         return "set -a && . %s && exec %s"
-                .formatted(
-                        ShellCommand.of(environment(node).toString()).commandLine(),
-                        turtled.commandLine());
+                .formatted(ShellCommand.of(environment(node).toString()).commandLine(), turtled.commandLine());
     }
 
     private Path environment(NodeSpec node) {
@@ -263,9 +248,9 @@ public final class DockerDriver implements Driver {
         return switch (signal) {
             case "STOP" -> cli.run("pause", container);
             case "CONT" ->
-                    daemon.paused() // unpausing a running container is an error
-                            ? cli.run("unpause", container)
-                            : new ShellOutput(0, "", "");
+                daemon.paused() // unpausing a running container is an error
+                        ? cli.run("unpause", container)
+                        : new ShellOutput(0, "", "");
             default -> {
                 var killed = cli.run("kill", "--signal", signal, container);
                 if (daemon.paused()) { // a frozen process does not handle signals

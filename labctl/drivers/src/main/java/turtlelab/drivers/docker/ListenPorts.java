@@ -14,8 +14,7 @@ record ListenPorts(int client, int peer) {
     static ListenPorts read(Path settings) {
         try {
             var text = Files.readString(settings);
-            return new ListenPorts(
-                    find(text, "CLIENT", STANDARD.client()), find(text, "PEER", STANDARD.peer()));
+            return new ListenPorts(find(text, "CLIENT", STANDARD.client()), find(text, "PEER", STANDARD.peer()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -39,11 +39,8 @@ record PublishedPorts(int base, int peerPort) {
                 .mapToObj(i -> block((octet(nodes.getFirst(), 2) + i * STEP) % BLOCKS))
                 .filter(ports -> nodes.stream().allMatch(ports::areFree))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                LabException.refused(
-                                        "no ports are free on %s: is the loopback interface up?"
-                                                .formatted(HOST)));
+                .orElseThrow(() ->
+                        LabException.refused("no ports are free on %s: is the loopback interface up?".formatted(HOST)));
     }
 
     private static PublishedPorts block(int number) {

@@ -9,10 +9,7 @@ public final class CommandFailedException extends LabException {
         super(
                 Kind.UNAVAILABLE,
                 "command failed with exit code %d: %s%n%s"
-                        .formatted(
-                                output.exitCode(),
-                                command.commandLine(),
-                                (output.out() + output.err()).strip()));
+                        .formatted(output.exitCode(), command.commandLine(), (output.out() + output.err()).strip()));
     }
 
     public CommandFailedException(ShellCommand command, String why) {

@@ -36,14 +36,12 @@ public final class CtrlCHandler implements AutoCloseable {
     public static CtrlCHandler interruptsThisThread(Duration timeout, Runnable notice) {
         var worker = Thread.currentThread();
         var cleanedUp = new CountDownLatch(1);
-        return new CtrlCHandler(
-                cleanedUp,
-                () -> {
-                    SigintDisposition.restoreDefault();
-                    notice.run();
-                    worker.interrupt();
-                    await(cleanedUp, timeout);
-                });
+        return new CtrlCHandler(cleanedUp, () -> {
+            SigintDisposition.restoreDefault();
+            notice.run();
+            worker.interrupt();
+            await(cleanedUp, timeout);
+        });
     }
 
     private static void await(CountDownLatch cleanedUp, Duration timeout) {

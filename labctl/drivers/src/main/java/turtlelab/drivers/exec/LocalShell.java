@@ -30,8 +30,7 @@ public final class LocalShell implements Shell {
             var out = reader.readAll(process.getInputStream());
             var err = reader.readAll(process.getErrorStream());
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new CommandFailedException(
-                        command, "did not end within " + timeout.toSeconds() + " s");
+                throw new CommandFailedException(command, "did not end within " + timeout.toSeconds() + " s");
             }
             return new ShellOutput(process.exitValue(), reader.await(out), reader.await(err));
         } catch (InterruptedException e) {
@@ -43,8 +42,7 @@ public final class LocalShell implements Shell {
     }
 
     @Override
-    public ShellOutput stream(ShellCommand command, Consumer<String> line)
-            throws InterruptedException {
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return stream(command, builder(command), line);
     }
 
@@ -53,8 +51,7 @@ public final class LocalShell implements Shell {
         return stream(command, builder(command).redirectErrorStream(true), line).exitCode();
     }
 
-    private static ShellOutput stream(
-            ShellCommand command, ProcessBuilder builder, Consumer<String> line)
+    private static ShellOutput stream(ShellCommand command, ProcessBuilder builder, Consumer<String> line)
             throws InterruptedException {
         var process = start(command, builder.redirectInput(DEV_NULL.toFile()));
         try {

@@ -22,8 +22,7 @@ public record PrefixShell(Shell shell, List<String> prefix) implements Shell {
     }
 
     @Override
-    public ShellOutput stream(ShellCommand command, Consumer<String> line)
-            throws InterruptedException {
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return shell.stream(prefixed(command), line);
     }
 

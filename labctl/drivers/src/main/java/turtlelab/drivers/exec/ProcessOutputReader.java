@@ -23,34 +23,30 @@ record ProcessOutputReader(ShellCommand command, Process process) {
 
     /** Reads the whole stream, up to the size limit. */
     CompletableFuture<String> readAll(InputStream from) {
-        return async(
-                () -> {
-                    var bytes = from.readNBytes(MAX_OUTPUT_BYTES + 1);
-                    if (bytes.length > MAX_OUTPUT_BYTES) {
-                        throw new CommandFailedException(
-                                command, "it wrote more than " + MAX_OUTPUT_MIB + " MiB");
-                    }
-                    return new String(bytes, UTF_8);
-                });
+        return async(() -> {
+            var bytes = from.readNBytes(MAX_OUTPUT_BYTES + 1);
+            if (bytes.length > MAX_OUTPUT_BYTES) {
+                throw new CommandFailedException(command, "it wrote more than " + MAX_OUTPUT_MIB + " MiB");
+            }
+            return new String(bytes, UTF_8);
+        });
     }
 
     /** Passes on each line as it arrives; the result is empty. */
     CompletableFuture<String> lines(InputStream from, Consumer<String> line) {
-        return async(
-                () -> {
-                    new LineSplitter(line).read(from);
-                    return "";
-                });
+        return async(() -> {
+            new LineSplitter(line).read(from);
+            return "";
+        });
     }
 
     /** Copies the whole stream; the result is empty. */
     CompletableFuture<String> copy(InputStream from, OutputStream to) {
-        return async(
-                () -> {
-                    from.transferTo(to);
-                    to.flush();
-                    return "";
-                });
+        return async(() -> {
+            from.transferTo(to);
+            to.flush();
+            return "";
+        });
     }
 
     /** Waits for a result. */
@@ -60,8 +56,7 @@ record ProcessOutputReader(ShellCommand command, Process process) {
         } catch (CompletionException e) {
             throw e.getCause() instanceof LabException known
                     ? known
-                    : new CommandFailedException(
-                            command, "cannot read its output: " + e.getCause());
+                    : new CommandFailedException(command, "cannot read its output: " + e.getCause());
         }
     }
 

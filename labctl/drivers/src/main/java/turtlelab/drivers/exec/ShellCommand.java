@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * directory ({@code null} for labctl's own).
  */
 public record ShellCommand(
-        List<String> args, Map<String, String> environment, @Nullable Path folder) {
+        List<String> args,
+        Map<String, String> environment,
+        @Nullable Path folder) {
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 

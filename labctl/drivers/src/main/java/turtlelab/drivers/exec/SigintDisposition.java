@@ -22,10 +22,8 @@ final class SigintDisposition {
     static void restoreDefault() {
         var linker = Linker.nativeLinker();
         try {
-            var signal =
-                    linker.downcallHandle(
-                            linker.defaultLookup().findOrThrow("signal"),
-                            FunctionDescriptor.of(ADDRESS, JAVA_INT, ADDRESS));
+            var signal = linker.downcallHandle(
+                    linker.defaultLookup().findOrThrow("signal"), FunctionDescriptor.of(ADDRESS, JAVA_INT, ADDRESS));
             var _ = (MemorySegment) signal.invokeExact(SIGINT, SIG_DFL);
         } catch (Throwable _) { // no such function: a second Ctrl-C waits like the first
             return;

@@ -64,12 +64,11 @@ public final class DetachedProcess {
 
     private void start(List<String> prefix, ShellCommand daemon) throws IOException {
         var output = Redirect.appendTo(log.toFile());
-        var builder =
-                new ProcessBuilder(detached(prefix, daemon))
-                        .directory(home.toFile())
-                        .redirectInput(DEV_NULL.toFile())
-                        .redirectOutput(output)
-                        .redirectError(output);
+        var builder = new ProcessBuilder(detached(prefix, daemon))
+                .directory(home.toFile())
+                .redirectInput(DEV_NULL.toFile())
+                .redirectOutput(output)
+                .redirectError(output);
         builder.environment().keySet().removeIf(DetachedProcess::affectsDaemon);
         builder.environment().putAll(daemon.environment());
         var record = pidFile().path();
@@ -84,9 +83,7 @@ public final class DetachedProcess {
     /** The daemon, if running. The PID file in a copied directory belongs to another lab. */
     public Optional<NodeProcess> process() {
         var record = pidFile();
-        return record.process()
-                .filter(_ -> !record.isCopied())
-                .filter(it -> processes.runsIn(it.pid(), home, log));
+        return record.process().filter(_ -> !record.isCopied()).filter(it -> processes.runsIn(it.pid(), home, log));
     }
 
     public boolean isRunning() {
@@ -94,11 +91,8 @@ public final class DetachedProcess {
     }
 
     /** Polls until the condition holds; false if the daemon exits or the timeout is over first. */
-    public boolean awaitReady(Duration timeout, BooleanSupplier isReady)
-            throws InterruptedException {
-        var _ =
-                Deadline.in(timeout, Clock.SYSTEM)
-                        .await(POLL_INTERVAL, () -> isReady.getAsBoolean() || !isRunning());
+    public boolean awaitReady(Duration timeout, BooleanSupplier isReady) throws InterruptedException {
+        var _ = Deadline.in(timeout, Clock.SYSTEM).await(POLL_INTERVAL, () -> isReady.getAsBoolean() || !isRunning());
         return isReady.getAsBoolean();
     }
 
@@ -114,9 +108,8 @@ public final class DetachedProcess {
         }
         handle.get().destroyForcibly();
         if (!Deadline.in(KILL_TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> !isRunning())) {
-            throw LabException.unavailable(
-                    "process %d, whose log is %s, does not exit after SIGKILL"
-                            .formatted(handle.get().pid(), log));
+            throw LabException.unavailable("process %d, whose log is %s, does not exit after SIGKILL"
+                    .formatted(handle.get().pid(), log));
         }
     }
 
@@ -130,9 +123,8 @@ public final class DetachedProcess {
     /** The best available command prefix for detaching a program from our terminal. */
     public static List<String> detachPrefix() {
         return Stream.of(List.of("setsid"), SETSID_IN_PERL, List.of("nohup"))
-                .filter(
-                        prefix ->
-                                HostTools.findMissing(System.getenv(), prefix.getFirst()).isEmpty())
+                .filter(prefix -> HostTools.findMissing(System.getenv(), prefix.getFirst())
+                        .isEmpty())
                 .findFirst()
                 .orElse(List.of());
     }

@@ -22,10 +22,7 @@ public final class ExitWatchdog implements AutoCloseable {
         var args = new ArrayList<>(DetachedProcess.detachPrefix());
         args.addAll(List.of("sh", "-c", "read -r _; exec \"$@\"", "watchdog"));
         args.addAll(cleanup.args());
-        var builder =
-                new ProcessBuilder(args)
-                        .redirectOutput(Redirect.DISCARD)
-                        .redirectError(Redirect.DISCARD);
+        var builder = new ProcessBuilder(args).redirectOutput(Redirect.DISCARD).redirectError(Redirect.DISCARD);
         builder.environment().putAll(cleanup.environment());
         try {
             return new ExitWatchdog(builder.start());

@@ -59,8 +59,7 @@ public record PidFile(Path path) {
      */
     static String format(ProcessIdentity process, Path folder) throws IOException {
         var unused = " 0".repeat(18);
-        return "%d (daemon) S%s %d %s%n"
-                .formatted(process.pid(), unused, process.startTicks(), inode(folder));
+        return "%d (daemon) S%s %d %s%n".formatted(process.pid(), unused, process.startTicks(), inode(folder));
     }
 
     private static String inode(Path folder) throws IOException {
@@ -71,8 +70,7 @@ public record PidFile(Path path) {
     boolean isCopied() {
         try {
             var tokens = Files.readString(path).strip().split(" ", -1);
-            return tokens.length == FIELD_COUNT
-                    && !tokens[FIELD_COUNT - 1].equals(inode(path.resolveSibling(".")));
+            return tokens.length == FIELD_COUNT && !tokens[FIELD_COUNT - 1].equals(inode(path.resolveSibling(".")));
         } catch (IOException _) { // deleted concurrently
             return false;
         }

@@ -37,28 +37,22 @@ final class ProcessTable {
     Optional<NodeProcess> find(ProcessIdentity identity) {
         return lookup(identity.pid())
                 .filter(stat -> stat.identity().equals(identity) && stat.isAlive())
-                .flatMap(
-                        stat ->
-                                hasProcFs()
-                                        ? Optional.of(
-                                                new NodeProcess(
-                                                        identity.pid(),
-                                                        stat.isPaused(),
-                                                        residentBytes(identity)))
-                                        : queryPs(identity.pid()));
+                .flatMap(stat -> hasProcFs()
+                        ? Optional.of(new NodeProcess(identity.pid(), stat.isPaused(), residentBytes(identity)))
+                        : queryPs(identity.pid()));
     }
 
     /** Java knows neither whether a process is paused or a zombie, nor its memory. */
     private static Optional<NodeProcess> queryPs(long pid) {
-        var command =
-                ShellCommand.of("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid));
-        var fields =
-                new LocalShell(Duration.ofSeconds(10)).run(command).out().strip().split(" +", -1);
+        var command = ShellCommand.of("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid));
+        var fields = new LocalShell(Duration.ofSeconds(10))
+                .run(command)
+                .out()
+                .strip()
+                .split(" +", -1);
         return fields.length < 2 || fields[0].startsWith("Z")
                 ? Optional.empty()
-                : Optional.of(
-                        new NodeProcess(
-                                pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
+                : Optional.of(new NodeProcess(pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
     }
 
     /**

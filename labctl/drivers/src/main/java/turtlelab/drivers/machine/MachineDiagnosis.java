@@ -41,8 +41,11 @@ public record MachineDiagnosis(List<String> fixes, List<String> evidence) {
      */
     public static MachineDiagnosis of(Shell shell) {
         try {
-            var lines =
-                    shell.run(command()).out().lines().map(it -> Printable.line(it, " ")).toList();
+            var lines = shell.run(command())
+                    .out()
+                    .lines()
+                    .map(it -> Printable.line(it, " "))
+                    .toList();
             return new MachineDiagnosis(
                     lines.stream()
                             .filter(it -> it.startsWith(FIX))

@@ -32,11 +32,7 @@ public interface MachineDriver extends Driver {
 
     @Override
     default Set<DriverCapability> capabilities() {
-        return Set.of(
-                DriverCapability.KILL,
-                DriverCapability.PAUSE,
-                DriverCapability.FIREWALL,
-                DriverCapability.NETEM);
+        return Set.of(DriverCapability.KILL, DriverCapability.PAUSE, DriverCapability.FIREWALL, DriverCapability.NETEM);
     }
 
     @Override

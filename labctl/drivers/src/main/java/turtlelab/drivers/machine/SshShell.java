@@ -37,8 +37,7 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
     }
 
     @Override
-    public ShellOutput stream(ShellCommand command, Consumer<String> line)
-            throws InterruptedException {
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return checkConnected(HOST.stream(remote(command), line));
     }
 
@@ -64,15 +63,13 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
         var fresh = file + ".new";
         var encoded = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
         var script =
-                "echo %s | base64 -d >%s && chmod 0644 %s && mv -f %s %s"
-                        .formatted(encoded, fresh, fresh, fresh, file);
+                "echo %s | base64 -d >%s && chmod 0644 %s && mv -f %s %s".formatted(encoded, fresh, fresh, fresh, file);
         expect(ShellCommand.of("/bin/sh", "-c", script));
     }
 
     /** Runs the command with a file of this host as its standard input. */
     public void upload(Path file, ShellCommand reader) {
-        var args =
-                new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" <\"$0\"", file.toString()));
+        var args = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" <\"$0\"", file.toString()));
         args.addAll(remote(reader).args());
         var output = checkConnected(new LocalShell(UPLOAD_TIMEOUT).run(ShellCommand.of(args)));
         if (!output.succeeded()) {
@@ -109,8 +106,7 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
     private MachineLostException lost(String why) {
         var lines = why.strip().lines().toList();
         var last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
-        return new MachineLostException(
-                "the machine %s does not answer over ssh (%s): `labctl up` boots it again"
-                        .formatted(machine, String.join(" ", last)));
+        return new MachineLostException("the machine %s does not answer over ssh (%s): `labctl up` boots it again"
+                .formatted(machine, String.join(" ", last)));
     }
 }

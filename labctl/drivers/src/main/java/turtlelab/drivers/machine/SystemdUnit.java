@@ -30,9 +30,8 @@ public record SystemdUnit(Path state) {
     private static final String ENVIRONMENT = "lab.env";
 
     private static final Path STAMP = SETTINGS.resolve("provisioned");
-    private static final String PROBE_SCRIPT =
-            "pid=$(systemctl show --property=MainPID --value %s)".formatted(NAME)
-                    + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status";
+    private static final String PROBE_SCRIPT = "pid=$(systemctl show --property=MainPID --value %s)".formatted(NAME)
+            + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status";
 
     private static final int NO_SUCH_UNIT = 5;
     private static final int NO_STAMP = 9;
@@ -56,21 +55,19 @@ public record SystemdUnit(Path state) {
      * @throws LabException if the unit is missing, or with the diagnosis if it does not start
      */
     public void launch(NodeSpec node, Shell shell, ShellCommand daemon) {
-        var start =
-                "{ [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
-                        + " timeout 60 systemctl start %1$s; end=$?;"
-                        + " [ $end -ne 0 ] || { echo %1$s: started; exit; };"
-                        + " systemctl status --no-pager --lines=20 %1$s;"
-                        + " [ $end -eq 124 ] || exit $end";
+        var start = "{ [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
+                + " timeout 60 systemctl start %1$s; end=$?;"
+                + " [ $end -ne 0 ] || { echo %1$s: started; exit; };"
+                + " systemctl status --no-pager --lines=20 %1$s;"
+                + " [ $end -eq 124 ] || exit $end";
         var environment = ShellCommand.of(daemon.environmentLines()).commandLine();
         var script = start.formatted(NAME, SETTINGS, ENVIRONMENT, environment);
         var output = shell.run(ShellCommand.of("/bin/sh", "-c", script));
         append(startLog(node), output);
         if (output.exitCode() == NO_SUCH_UNIT) {
-            throw LabException.unavailable(
-                    ("the machine %s has no turtled: its image was made without it; run"
-                                    + " bootstrap/install.sh there, or `labctl down` and `up`")
-                            .formatted(node.name()));
+            throw LabException.unavailable(("the machine %s has no turtled: its image was made without it; run"
+                            + " bootstrap/install.sh there, or `labctl down` and `up`")
+                    .formatted(node.name()));
         }
         if (!output.succeeded()) {
             throw startFailure(node, output, MachineDiagnosis.of(shell));
@@ -78,24 +75,16 @@ public record SystemdUnit(Path state) {
     }
 
     /** The unit's status on stdout repeats the journal, but errors on stderr may be in no log. */
-    private static LabException startFailure(
-            NodeSpec node, ShellOutput output, MachineDiagnosis diagnosis) {
+    private static LabException startFailure(NodeSpec node, ShellOutput output, MachineDiagnosis diagnosis) {
         var details = output.err() + (diagnosis.isEmpty() ? output.out() : "");
-        var message =
-                diagnosis.explain(node.name() + " did not start")
-                        + System.lineSeparator()
-                        + details.indent(2);
+        var message = diagnosis.explain(node.name() + " did not start") + System.lineSeparator() + details.indent(2);
         return new UnitStartException(message.strip());
     }
 
     private static void append(Path file, ShellOutput output) {
         try {
             Files.createDirectories(file.getParent());
-            Files.writeString(
-                    file,
-                    output.out() + output.err(),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            Files.writeString(file, output.out() + output.err(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -143,10 +132,9 @@ public record SystemdUnit(Path state) {
      * lines. Its environment comes last, since it overrides the file.
      */
     public static String effectiveSettings(Shell shell) {
-        var read =
-                "cat /run/turtled/turtled.conf || cat /etc/turtled/turtled.conf; echo;"
-                        + " pid=$(systemctl show --property=MainPID --value turtled);"
-                        + " tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
+        var read = "cat /run/turtled/turtled.conf || cat /etc/turtled/turtled.conf; echo;"
+                + " pid=$(systemctl show --property=MainPID --value turtled);"
+                + " tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
         return shell.run(ShellCommand.of("/bin/sh", "-c", read)).out();
     }
 

@@ -62,17 +62,16 @@ final class NamespaceLan {
     void join(List<NodeSpec> nodes) {
         NetnsPreflight.check();
         var subnet = Subnet.of(nodes);
-        resources.locked(
-                () -> {
-                    record(nodes);
-                    var lan = lan();
-                    if (!host.has(lab(), subnet.gateway())) {
-                        createBridge(lan, subnet);
-                    }
-                    nodes.stream()
-                            .filter(node -> !of(node).has("eth0", node.vm()))
-                            .forEach(node -> createNode(node, lan, subnet));
-                });
+        resources.locked(() -> {
+            record(nodes);
+            var lan = lan();
+            if (!host.has(lab(), subnet.gateway())) {
+                createBridge(lan, subnet);
+            }
+            nodes.stream()
+                    .filter(node -> !of(node).has("eth0", node.vm()))
+                    .forEach(node -> createNode(node, lan, subnet));
+        });
     }
 
     private void record(List<NodeSpec> nodes) {
@@ -118,15 +117,14 @@ final class NamespaceLan {
         if (!Files.exists(state)) {
             return;
         }
-        resources.locked(
-                () -> {
-                    nodes.forEach(node -> of(node).remove());
-                    if (isEmpty()) {
-                        host.tryIp("link", "del", lab());
-                        resources.lines().forEach(name -> NetworkNamespace.named(name).remove());
-                        resources.delete();
-                    }
-                });
+        resources.locked(() -> {
+            nodes.forEach(node -> of(node).remove());
+            if (isEmpty()) {
+                host.tryIp("link", "del", lab());
+                resources.lines().forEach(name -> NetworkNamespace.named(name).remove());
+                resources.delete();
+            }
+        });
     }
 
     private boolean isEmpty() {
@@ -134,8 +132,7 @@ final class NamespaceLan {
             return true;
         }
         try (var all = Files.list(NAMESPACES)) {
-            return all.map(path -> path.getFileName().toString())
-                    .noneMatch(name -> name.startsWith(lab() + "-"));
+            return all.map(path -> path.getFileName().toString()).noneMatch(name -> name.startsWith(lab() + "-"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

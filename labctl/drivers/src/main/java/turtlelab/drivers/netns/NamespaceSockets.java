@@ -26,18 +26,14 @@ final class NamespaceSockets {
     /** Opens the socket on a throwaway thread that enters the namespace with {@code setns(2)}. */
     static ServerSocketChannel socket(Path namespace) throws IOException {
         var result = new CompletableFuture<ServerSocketChannel>();
-        Thread.ofPlatform()
-                .name("setns")
-                .start(
-                        () -> {
-                            try {
-                                enter(namespace);
-                                result.complete(
-                                        ServerSocketChannel.open(StandardProtocolFamily.INET));
-                            } catch (Throwable e) {
-                                result.completeExceptionally(e);
-                            }
-                        });
+        Thread.ofPlatform().name("setns").start(() -> {
+            try {
+                enter(namespace);
+                result.complete(ServerSocketChannel.open(StandardProtocolFamily.INET));
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+            }
+        });
         try {
             return result.join();
         } catch (CompletionException e) {
@@ -47,14 +43,9 @@ final class NamespaceSockets {
 
     private static void enter(Path namespace) throws Throwable {
         try (var arena = Arena.ofConfined()) {
-            int file =
-                    (int)
-                            function("open", ADDRESS, JAVA_INT)
-                                    .invokeExact(
-                                            arena.allocateFrom(namespace.toString()),
-                                            READ_AND_CLOSE_ON_EXEC);
-            int result =
-                    (int) function("setns", JAVA_INT, JAVA_INT).invokeExact(file, CLONE_NEWNET);
+            int file = (int) function("open", ADDRESS, JAVA_INT)
+                    .invokeExact(arena.allocateFrom(namespace.toString()), READ_AND_CLOSE_ON_EXEC);
+            int result = (int) function("setns", JAVA_INT, JAVA_INT).invokeExact(file, CLONE_NEWNET);
             var _ = (int) function("close", JAVA_INT).invokeExact(file);
             if (result != 0) {
                 throw new IOException("setns failed");
@@ -66,7 +57,6 @@ final class NamespaceSockets {
     private static MethodHandle function(String name, MemoryLayout... arguments) {
         var linker = Linker.nativeLinker();
         return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name),
-                FunctionDescriptor.of(JAVA_INT, arguments));
+                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(JAVA_INT, arguments));
     }
 }

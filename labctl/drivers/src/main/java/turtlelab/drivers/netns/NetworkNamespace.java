@@ -40,8 +40,7 @@ record NetworkNamespace(String name) {
             return;
         }
         var pids = SHELL.run(ShellCommand.of("ip", "netns", "pids", name)).out();
-        pids.lines()
-                .forEach(pid -> SHELL.run(ShellCommand.of("/bin/sh", "-c", "kill -KILL " + pid)));
+        pids.lines().forEach(pid -> SHELL.run(ShellCommand.of("/bin/sh", "-c", "kill -KILL " + pid)));
         SHELL.expect(ShellCommand.of("ip", "netns", "del", name));
     }
 

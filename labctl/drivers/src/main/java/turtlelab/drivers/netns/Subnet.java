@@ -30,9 +30,8 @@ record Subnet(String prefix, String gateway) {
         var prefix = prefixOf(addresses.getFirst());
         for (var node : nodes) {
             if (!prefixOf(node.vm()).equals(prefix)) {
-                throw LabException.invalid(
-                        "%s: vm address %s is not on the network %s0/%d of the others"
-                                .formatted(node.name(), node.vm(), prefix, PREFIX_LENGTH));
+                throw LabException.invalid("%s: vm address %s is not on the network %s0/%d of the others"
+                        .formatted(node.name(), node.vm(), prefix, PREFIX_LENGTH));
             }
         }
         return new Subnet(prefix, addresses.contains(prefix + 1) ? prefix + 254 : prefix + 1);
@@ -55,21 +54,18 @@ record Subnet(String prefix, String gateway) {
     void checkUnused() {
         var taken = conflictingLink();
         if (taken.isPresent()) {
-            throw LabException.refused(
-                    ("this machine is on %s0/%d already, by its link %s: choose other vm addresses"
-                         + " in lab.yaml, take down the lab that has it, or run labctl in a network"
-                         + " namespace (nsenter --net=/run/netns/NAME labctl …)")
-                            .formatted(prefix, PREFIX_LENGTH, taken.get()));
+            throw LabException.refused(("this machine is on %s0/%d already, by its link %s: choose other vm addresses"
+                            + " in lab.yaml, take down the lab that has it, or run labctl in a network"
+                            + " namespace (nsenter --net=/run/netns/NAME labctl …)")
+                    .formatted(prefix, PREFIX_LENGTH, taken.get()));
         }
     }
 
     private Optional<String> conflictingLink() {
         try {
             return all(NetworkInterface.getNetworkInterfaces())
-                    .filter(
-                            link ->
-                                    all(link.getInetAddresses())
-                                            .anyMatch(it -> it.getHostAddress().startsWith(prefix)))
+                    .filter(link -> all(link.getInetAddresses())
+                            .anyMatch(it -> it.getHostAddress().startsWith(prefix)))
                     .map(NetworkInterface::getName)
                     .findFirst();
         } catch (SocketException _) { // then there is no network at all

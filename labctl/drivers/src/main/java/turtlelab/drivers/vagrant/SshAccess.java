@@ -62,8 +62,7 @@ final class SshAccess {
     List<String> args(NodeSpec node) {
         ensureConfig(node);
         if (config(node).isEmpty()) {
-            throw new MachineLostException(
-                    "the machine %s does not run: `labctl up` boots it".formatted(node.name()));
+            throw new MachineLostException("the machine %s does not run: `labctl up` boots it".formatted(node.name()));
         }
         var args = program(node);
         args.addAll(List.of(node.name(), "--"));
@@ -72,21 +71,13 @@ final class SshAccess {
 
     private List<String> program(NodeSpec node) {
         var args = new ArrayList<>(List.of(ssh, "-F", file(node).toString()));
-        args.addAll(
-                List.of(
-                        "-oBatchMode=yes",
-                        "-oConnectTimeout=15",
-                        "-oServerAliveInterval=5",
-                        "-oServerAliveCountMax=3"));
+        args.addAll(List.of(
+                "-oBatchMode=yes", "-oConnectTimeout=15", "-oServerAliveInterval=5", "-oServerAliveCountMax=3"));
         var socket = state.resolve("ssh-" + node.name());
-        if (socket.toString().getBytes(UTF_8).length
-                <= MAX_SOCKET_PATH) { // one handshake for many calls
+        if (socket.toString().getBytes(UTF_8).length <= MAX_SOCKET_PATH) { // one handshake for many calls
             makeFolder(); // without it OpenSSH exits instead of falling back
             args.addAll(
-                    List.of(
-                            "-oControlMaster=auto",
-                            "-oControlPersist=60",
-                            SshShell.pathOption("ControlPath", socket)));
+                    List.of("-oControlMaster=auto", "-oControlPersist=60", SshShell.pathOption("ControlPath", socket)));
         }
         return args;
     }
@@ -117,11 +108,7 @@ final class SshAccess {
         var output = vagrant.apply(node);
         makeFolder();
         try {
-            Files.writeString(
-                    cacheFile(),
-                    output + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            Files.writeString(cacheFile(), output + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

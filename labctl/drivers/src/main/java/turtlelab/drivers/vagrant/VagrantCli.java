@@ -42,12 +42,7 @@ final class VagrantCli {
         this.state = state;
         this.program = HostTools.find(environment, "vagrant");
         this.folder = folderOf(Optional.ofNullable(state.getParent()).orElse(state));
-        this.ssh =
-                new SshAccess(
-                        state,
-                        machines(),
-                        HostTools.find(environment, "ssh"),
-                        this::querySshConfig);
+        this.ssh = new SshAccess(state, machines(), HostTools.find(environment, "ssh"), this::querySshConfig);
     }
 
     /** Where vagrant finds its Vagrantfile: in this folder, or the nearest above that has one. */
@@ -74,14 +69,13 @@ final class VagrantCli {
     private String querySshConfig(NodeSpec node) {
         if (machines().variables().isPresent()) {
             // Our Vagrantfile writes it at boot. A query would contend with a running `vagrant up`.
-            throw new MachineLostException(
-                    "the machine %s does not run: `labctl up` boots it".formatted(node.name()));
+            throw new MachineLostException("the machine %s does not run: `labctl up` boots it".formatted(node.name()));
         }
-        var output = shell.run(ShellCommand.of(program, "ssh-config", node.name()).in(folder));
+        var output =
+                shell.run(ShellCommand.of(program, "ssh-config", node.name()).in(folder));
         if (!output.out().contains("Host ")) {
             throw new MachineLostException(
-                    "the machine %s does not run: `labctl up` boots it. vagrant says: "
-                                    .formatted(node.name())
+                    "the machine %s does not run: `labctl up` boots it. vagrant says: ".formatted(node.name())
                             + (output.out() + output.err()).strip());
         }
         return output.out();
@@ -103,16 +97,13 @@ final class VagrantCli {
         var command = ShellCommand.of(pidFile().wrap(args)).in(folder);
         var last = new ArrayDeque<String>();
         try {
-            int exit =
-                    shell.follow(
-                            command,
-                            line -> {
-                                progress.accept(line);
-                                last.add(line);
-                                if (last.size() > LAST_LINES) {
-                                    last.remove();
-                                }
-                            });
+            int exit = shell.follow(command, line -> {
+                progress.accept(line);
+                last.add(line);
+                if (last.size() > LAST_LINES) {
+                    last.remove();
+                }
+            });
             pidFile().delete();
             if (exit != 0) {
                 throw new CommandFailedException(
@@ -125,8 +116,7 @@ final class VagrantCli {
     }
 
     private static LabException interrupted() {
-        return LabException.unavailable(
-                "interrupted: `labctl up` resumes, `labctl down` removes what was created");
+        return LabException.unavailable("interrupted: `labctl up` resumes, `labctl down` removes what was created");
     }
 
     /**

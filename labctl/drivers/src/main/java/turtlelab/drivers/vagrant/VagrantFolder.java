@@ -23,10 +23,7 @@ public record VagrantFolder(Path project) {
     /** Whether our Vagrantfile has machines here. Those of any other are not ours to touch. */
     public boolean hasLab() {
         return machines().stream()
-                .anyMatch(
-                        it ->
-                                Files.exists(variablesFile())
-                                        || Files.exists(it.resolve(SSH_CONFIG)));
+                .anyMatch(it -> Files.exists(variablesFile()) || Files.exists(it.resolve(SSH_CONFIG)));
     }
 
     /** The variables, such as {@code TURTLES}, that the existing machines were created with. */
@@ -41,9 +38,7 @@ public record VagrantFolder(Path project) {
 
     /** {@code HOST:PORT} at which this host reaches a port of a VirtualBox machine. */
     Optional<String> endpoint(NodeSpec node, int port) {
-        return machine(node)
-                .flatMap(it -> read(it.resolve("endpoints.json")))
-                .map(it -> it.get(String.valueOf(port)));
+        return machine(node).flatMap(it -> read(it.resolve("endpoints.json"))).map(it -> it.get(String.valueOf(port)));
     }
 
     /** The folder of this node's machine, while that exists. */
@@ -68,12 +63,10 @@ public record VagrantFolder(Path project) {
 
     private static Optional<Map<String, String>> read(Path file) {
         try {
-            return Optional.of(
-                    Json.read(Files.readString(file))
-                            .propertyStream()
-                            .collect(
-                                    Collectors.toMap(
-                                            Map.Entry::getKey, it -> it.getValue().asText())));
+            return Optional.of(Json.read(Files.readString(file))
+                    .propertyStream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, it -> it.getValue().asText())));
         } catch (IOException _) { // an older Vagrantfile did not write it
             return Optional.empty();
         }

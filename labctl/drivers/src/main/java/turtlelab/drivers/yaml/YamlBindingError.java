@@ -32,12 +32,10 @@ record YamlBindingError(String keyPath, String message) {
         return switch (failure) {
             case UnrecognizedPropertyException e -> unknown(keyPath, e);
             case InvalidFormatException e ->
-                    "%s: '%s' is not valid%s"
-                            .formatted(keyPath, e.getValue(), valueHint(targetType(e)));
-            case ValueInstantiationException e when e.getCause() != null ->
-                    keyPath + ": " + e.getCause().getMessage();
-            case MismatchedInputException e ->
-                    "%s: use %s".formatted(keyPath, shapeHint(targetType(e)));
+                "%s: '%s' is not valid%s".formatted(keyPath, e.getValue(), valueHint(targetType(e)));
+            case ValueInstantiationException e
+            when e.getCause() != null -> keyPath + ": " + e.getCause().getMessage();
+            case MismatchedInputException e -> "%s: use %s".formatted(keyPath, shapeHint(targetType(e)));
             default -> keyPath + ": this does not belong here";
         };
     }
@@ -46,7 +44,8 @@ record YamlBindingError(String keyPath, String message) {
         if (e.getPropertyName().contains(":")) {
             return "a space is missing after the colon of '%s'".formatted(e.getPropertyName());
         }
-        var known = e.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
+        var known =
+                e.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
         return "unknown key '%s'; %s"
                 .formatted(
                         keyPath,

@@ -20,8 +20,9 @@ import turtlelab.drivers.exec.LabException;
 public final class YamlFile {
 
     /** Rejects unknown keys by default. */
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+            .build();
 
     private final String name;
     private final YamlTree tree;
@@ -40,8 +41,7 @@ public final class YamlFile {
         try {
             return of(file.toString(), DecodedText.read(file));
         } catch (DecodedText.UnreadableException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
     }
 

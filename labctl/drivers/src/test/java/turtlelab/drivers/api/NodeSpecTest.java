@@ -11,8 +11,7 @@ class NodeSpecTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "Turtle", "1st", "a b", "../up", "a_b"})
     void aNameThatCannotBeAHostNameIsRefused(String name) {
-        assertThatThrownBy(() -> new NodeSpec(name, "127.0.0.1", "10.1.1.1"))
-                .hasMessageContaining("node name");
+        assertThatThrownBy(() -> new NodeSpec(name, "127.0.0.1", "10.1.1.1")).hasMessageContaining("node name");
     }
 
     @ParameterizedTest

@@ -33,8 +33,12 @@ class CloudDriverIT {
     private static final NodeSpec TWO = new NodeSpec("etcd-2", "127.2.77.2", "10.9.0.12");
     private static final Instant START = Instant.parse("2026-11-26T22:30:00Z");
 
-    @TempDir Path folder;
-    @TempDir Path bin;
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path bin;
+
     private final List<String> told = new ArrayList<>();
     private final RecordingClock time = new RecordingClock();
     private FakeEc2 cloud;
@@ -45,8 +49,7 @@ class CloudDriverIT {
         try (var script = CloudDriverIT.class.getResourceAsStream("ssh")) {
             Files.copy(script, bin.resolve("ssh"));
         }
-        Files.setPosixFilePermissions(
-                bin.resolve("ssh"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(bin.resolve("ssh"), PosixFilePermissions.fromString("rwxr-xr-x"));
         profile("");
     }
 
@@ -56,9 +59,7 @@ class CloudDriverIT {
     }
 
     private void profile(String more) throws IOException {
-        Files.writeString(
-                folder.resolve("cloud.yaml"),
-                """
+        Files.writeString(folder.resolve("cloud.yaml"), """
                 api: %s
                 region: eu-test-1
                 image: ami-7
@@ -70,20 +71,16 @@ class CloudDriverIT {
                 zone: eu-test-1a
                 disk: 20
                 %s
-                """
-                        .formatted(cloud.url(), more));
+                """.formatted(cloud.url(), more));
     }
 
     private CloudDriver driver() {
-        var environment =
-                Map.of(
-                        "PATH", bin.toString(),
-                        "AWS_ACCESS_KEY_ID", "AKID",
-                        "AWS_SECRET_ACCESS_KEY", "secret");
+        var environment = Map.of(
+                "PATH", bin.toString(),
+                "AWS_ACCESS_KEY_ID", "AKID",
+                "AWS_SECRET_ACCESS_KEY", "secret");
         return new CloudDriver(
-                folder.resolve(".lab"),
-                environment,
-                new Ec2Client.Clocks(() -> START.plusNanos(time.nanos()), time));
+                folder.resolve(".lab"), environment, new Ec2Client.Clocks(() -> START.plusNanos(time.nanos()), time));
     }
 
     @Test
@@ -125,8 +122,7 @@ class CloudDriverIT {
         driver().destroy(List.of(ONE));
         assertThat(cloud.states()).containsExactly("etcd-1 terminated", "etcd-2 running");
         driver().create(List.of(ONE), told::add); // a new launch request
-        assertThat(cloud.states())
-                .containsExactly("etcd-1 terminated", "etcd-2 running", "etcd-1 running");
+        assertThat(cloud.states()).containsExactly("etcd-1 terminated", "etcd-2 running", "etcd-1 running");
         driver().destroy(List.of(ONE, TWO));
         assertThat(cloud.states()).allMatch(it -> it.endsWith("terminated"));
         driver().destroy(List.of(ONE, TWO)); // idempotent
@@ -149,9 +145,8 @@ class CloudDriverIT {
         assertThat(cloud.states()).containsExactly("etcd-1 running");
         cloud.refusal = "The image id '[ami-7]' does not exist";
         assertFails(TWO)
-                .hasMessage(
-                        "the cloud refuses RunInstances: InvalidAMIID.NotFound: The image id"
-                                + " '[ami-7]' does not exist");
+                .hasMessage("the cloud refuses RunInstances: InvalidAMIID.NotFound: The image id"
+                        + " '[ami-7]' does not exist");
         cloud.busy = 99;
         assertFails(TWO).hasMessageContaining("RequestLimitExceeded");
         cloud.close();
@@ -161,8 +156,7 @@ class CloudDriverIT {
     @Test
     void aBootFailureIsReportedWithItsReason() {
         cloud.endsWhileBooting = "Client.VolumeLimitExceeded";
-        assertFails(ONE)
-                .hasMessage("the instance of etcd-1 did not come up: Client.VolumeLimitExceeded");
+        assertFails(ONE).hasMessage("the instance of etcd-1 did not come up: Client.VolumeLimitExceeded");
     }
 
     @Test
@@ -199,14 +193,12 @@ class CloudDriverIT {
 
     @Test
     void downTerminatesInstancesThatAreNotListedYet() {
-        Consumer<String> ctrlC =
-                line -> {
-                    if (line.startsWith("etcd-2")) {
-                        throw new IllegalStateException("broken off");
-                    }
-                };
-        assertThatThrownBy(() -> driver().create(List.of(ONE, TWO), ctrlC))
-                .hasMessage("broken off");
+        Consumer<String> ctrlC = line -> {
+            if (line.startsWith("etcd-2")) {
+                throw new IllegalStateException("broken off");
+            }
+        };
+        assertThatThrownBy(() -> driver().create(List.of(ONE, TWO), ctrlC)).hasMessage("broken off");
         assertThat(first().isListed()).isFalse();
         driver().destroy(List.of(ONE, TWO));
         assertThat(cloud.states()).containsExactly("etcd-1 terminated");
@@ -232,8 +224,7 @@ class CloudDriverIT {
 
     @Test
     void aRejectedLaunchIsNotAwaited() {
-        assertFails(new NodeSpec("etcd-1", "127.2.77.1", "10.9.0.2"))
-                .hasMessageContaining("reserved");
+        assertFails(new NodeSpec("etcd-1", "127.2.77.1", "10.9.0.2")).hasMessageContaining("reserved");
         driver().destroy(List.of(ONE));
         assertThat(time.pauses).isEmpty();
     }
@@ -261,8 +252,7 @@ class CloudDriverIT {
     void anUnterminatedInstanceIsReportedAndStaysRecorded() {
         up(ONE, TWO);
         first().isProtected = true;
-        assertThatThrownBy(() -> driver().destroy(List.of(ONE, TWO)))
-                .hasMessageContaining("OperationNotPermitted");
+        assertThatThrownBy(() -> driver().destroy(List.of(ONE, TWO))).hasMessageContaining("OperationNotPermitted");
         assertThat(cloud.states()).containsExactly("etcd-1 running", "etcd-2 shutting-down");
         first().isProtected = false;
         first().hangs = true;

@@ -74,14 +74,9 @@ final class FakeEc2 implements AutoCloseable {
         for (var name : List.of("content-type", "host", "x-amz-date")) {
             headers.put(name, exchange.getRequestHeaders().getFirst(name));
         }
-        var request =
-                new AwsSigner.Request(
-                        "POST", exchange.getRequestURI().getPath(), "", headers, body);
-        var awsSigner =
-                new AwsSigner(new AwsSigner.Credentials("AKID", "secret", ""), "eu-test-1/ec2");
-        return awsSigner
-                .sign(request)
-                .equals(exchange.getRequestHeaders().getFirst("Authorization"));
+        var request = new AwsSigner.Request("POST", exchange.getRequestURI().getPath(), "", headers, body);
+        var awsSigner = new AwsSigner(new AwsSigner.Credentials("AKID", "secret", ""), "eu-test-1/ec2");
+        return awsSigner.sign(request).equals(exchange.getRequestHeaders().getFirst("Authorization"));
     }
 
     private Reply act(Map<String, String> form) {
@@ -92,8 +87,7 @@ final class FakeEc2 implements AutoCloseable {
             case "RunInstances" -> run(form);
             case "TerminateInstances" -> change(form.get("InstanceId.1"), "shutting-down");
             case "StartInstances" -> change(form.get("InstanceId.1"), "pending");
-            case "DescribeInstances" ->
-                    describe(form.get("Filter.1.Name"), form.get("Filter.1.Value.1"));
+            case "DescribeInstances" -> describe(form.get("Filter.1.Name"), form.get("Filter.1.Value.1"));
             case "DescribeImages" -> describeImage(form.get("ImageId.1"));
             default -> error(400, "InvalidAction", form.get("Action"));
         };
@@ -106,24 +100,19 @@ final class FakeEc2 implements AutoCloseable {
         if (!refusal.isEmpty() || !"ami-7".equals(id)) {
             return error(400, "InvalidAMIID.NotFound", refusal);
         }
-        var volume =
-                "<item><deviceName>%s</deviceName><ebs><volumeSize>8</volumeSize>"
-                        + "<deleteOnTermination>%s</deleteOnTermination></ebs></item>";
-        var volumes =
-                imageVolumes.entrySet().stream()
-                        .map(it -> volume.formatted(it.getKey(), it.getValue()))
-                        .collect(Collectors.joining());
-        return new Reply(
-                200,
-                """
+        var volume = "<item><deviceName>%s</deviceName><ebs><volumeSize>8</volumeSize>"
+                + "<deleteOnTermination>%s</deleteOnTermination></ebs></item>";
+        var volumes = imageVolumes.entrySet().stream()
+                .map(it -> volume.formatted(it.getKey(), it.getValue()))
+                .collect(Collectors.joining());
+        return new Reply(200, """
                 <DescribeImagesResponse><imagesSet><item><imageId>ami-7</imageId>
                   <blockDeviceMapping>%s
                     <item><deviceName>/dev/sdb</deviceName>
                       <virtualName>ephemeral0</virtualName></item>
                   </blockDeviceMapping>
                 </item></imagesSet></DescribeImagesResponse>
-                """
-                        .formatted(volumes));
+                """.formatted(volumes));
     }
 
     /** The volumes of an instance that would outlive it. */
@@ -160,9 +149,7 @@ final class FakeEc2 implements AutoCloseable {
     private Reply run(Map<String, String> form) {
         for (var old : instances) {
             if (old.order.get("ClientToken").equals(form.get("ClientToken"))) {
-                return old.isTerminated()
-                        ? error(400, "IdempotentInstanceTerminated", "")
-                        : ok("Run", old.xml());
+                return old.isTerminated() ? error(400, "IdempotentInstanceTerminated", "") : ok("Run", old.xml());
             }
         }
         var made = new FakeInstance("i-%04d".formatted(instances.size() + 1), form, time);
@@ -178,8 +165,7 @@ final class FakeEc2 implements AutoCloseable {
         if (made.address().matches(".*[.]([0-3]|255)")) {
             return error(400, "InvalidParameterValue", made.address() + " is reserved");
         }
-        if (instances.stream()
-                .anyMatch(it -> !it.isTerminated() && it.address().equals(made.address()))) {
+        if (instances.stream().anyMatch(it -> !it.isTerminated() && it.address().equals(made.address()))) {
             return error(400, "InvalidIPAddress.InUse", made.address() + " is in use");
         }
         made.dies = endsWhileBooting;
@@ -188,7 +174,9 @@ final class FakeEc2 implements AutoCloseable {
     }
 
     private Reply change(String id, String change) {
-        var found = instances.stream().filter(it -> it.id.equals(id) && it.isListed()).findFirst();
+        var found = instances.stream()
+                .filter(it -> it.id.equals(id) && it.isListed())
+                .findFirst();
         if (found.isEmpty()) {
             return error(400, "InvalidInstanceID.NotFound", id);
         }
@@ -204,17 +192,13 @@ final class FakeEc2 implements AutoCloseable {
                 "Describe",
                 instances.stream()
                         .filter(FakeInstance::isListed)
-                        .filter(
-                                it ->
-                                        value.equals(
-                                                filter.equals("instance-id") ? it.id : it.tag(2)))
+                        .filter(it -> value.equals(filter.equals("instance-id") ? it.id : it.tag(2)))
                         .map(it -> "<item>" + it.xml() + "</item>")
                         .collect(Collectors.joining("", "<reservationSet>", "</reservationSet>")));
     }
 
     private static Reply ok(String verb, String xml) {
-        return new Reply(
-                200, "<%sInstancesResponse>%s</%1$sInstancesResponse>".formatted(verb, xml));
+        return new Reply(200, "<%sInstancesResponse>%s</%1$sInstancesResponse>".formatted(verb, xml));
     }
 
     private static Reply error(int status, String code, String message) {

@@ -58,8 +58,7 @@ final class FakeInstance {
     }
 
     String address() {
-        return order.getOrDefault(
-                "PrivateIpAddress", order.get("NetworkInterface.1.PrivateIpAddress"));
+        return order.getOrDefault("PrivateIpAddress", order.get("NetworkInterface.1.PrivateIpAddress"));
     }
 
     String xml() {
@@ -75,8 +74,7 @@ final class FakeInstance {
             <item><key>Name</key><value>%s</value></item>
           </tagSet>
         </item></instancesSet>
-        """
-                .formatted(
+        """.formatted(
                         id,
                         order.get("ClientToken"),
                         state(),

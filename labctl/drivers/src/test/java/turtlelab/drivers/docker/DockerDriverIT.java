@@ -25,8 +25,12 @@ class DockerDriverIT {
     private static final NodeSpec A = new NodeSpec("node-a", "127.0.10.11", "10.10.10.11");
     private static final NodeSpec B = new NodeSpec("node-b", "127.0.10.12", "10.10.10.12");
 
-    @TempDir Path bin;
-    @TempDir Path folder;
+    @TempDir
+    Path bin;
+
+    @TempDir
+    Path folder;
+
     private DockerDriver driver;
 
     @BeforeEach
@@ -52,10 +56,7 @@ class DockerDriverIT {
     @Test
     void everyNodeIsAContainerWithItsAddressAndItsFolder() throws IOException {
         create(A, B);
-        assertThat(calls("network create"))
-                .singleElement()
-                .asString()
-                .endsWith("--subnet 10.10.10.0/24 etcdnet");
+        assertThat(calls("network create")).singleElement().asString().endsWith("--subnet 10.10.10.0/24 etcdnet");
         assertThat(calls("create")).hasSize(2);
         assertThat(calls("create").getLast())
                 .contains("--hostname node-b --network etcdnet --ip 10.10.10.12")
@@ -88,14 +89,13 @@ class DockerDriverIT {
         create(A);
         assertThat(driver.process(A)).isEmpty();
         driver.launch(A, ShellCommand.of("turtled"));
-        assertThat(driver.process(A))
-                .hasValueSatisfying(
-                        it -> {
-                            assertThat(it.pid()).isEqualTo(4711);
-                            assertThat(it.paused()).isFalse();
-                        });
+        assertThat(driver.process(A)).hasValueSatisfying(it -> {
+            assertThat(it.pid()).isEqualTo(4711);
+            assertThat(it.paused()).isFalse();
+        });
         driver.signal(A, driver.process(A).orElseThrow(), "STOP");
-        assertThat(driver.process(A)).hasValueSatisfying(it -> assertThat(it.paused()).isTrue());
+        assertThat(driver.process(A))
+                .hasValueSatisfying(it -> assertThat(it.paused()).isTrue());
     }
 
     @Test
@@ -167,7 +167,8 @@ class DockerDriverIT {
     void aMissingRuntimeIsReportedWithTheFix() {
         assertThat(DockerDriver.unmetRequirement(Map.of("PATH", folder.toString())))
                 .hasValueSatisfying(it -> assertThat(it).contains("--driver local"));
-        assertThat(DockerDriver.unmetRequirement(Map.of("PATH", bin.toString()))).isEmpty();
+        assertThat(DockerDriver.unmetRequirement(Map.of("PATH", bin.toString())))
+                .isEmpty();
     }
 
     @Test

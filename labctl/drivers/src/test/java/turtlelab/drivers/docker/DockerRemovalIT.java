@@ -27,7 +27,9 @@ class DockerRemovalIT {
     private static final NodeSpec A = new NodeSpec("node-a", "127.0.10.11", "10.231.9.11");
     private static final NodeSpec B = new NodeSpec("node-b", "127.0.10.12", "10.231.9.12");
 
-    @TempDir Path machine;
+    @TempDir
+    Path machine;
+
     private Path podman;
     private Path docker;
     private Path state;
@@ -95,9 +97,7 @@ class DockerRemovalIT {
 
     /** Writes the settings as labctl does, with the directory's path. */
     private void writeSettings() throws IOException {
-        Files.writeString(
-                state.resolve("node-a/turtled.conf"),
-                "ETCD_DATA_DIR=\"%s/node-a/data\"%n".formatted(state));
+        Files.writeString(state.resolve("node-a/turtled.conf"), "ETCD_DATA_DIR=\"%s/node-a/data\"%n".formatted(state));
     }
 
     @Test

@@ -26,8 +26,11 @@ class PublishedPortsIT {
     private static final NodeSpec B = new NodeSpec("node-b", "127.0.10.12", "10.10.200.12");
     private static final String ROOTLESS_DOCKER = "Debian|6.1.0|[name=seccomp name=rootless]";
 
-    @TempDir Path bin;
-    @TempDir Path folder;
+    @TempDir
+    Path bin;
+
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void installFake() throws IOException {
@@ -45,13 +48,10 @@ class PublishedPortsIT {
     /** Returns the command that created the container. */
     private String start(NodeSpec node, int client, int peer) throws IOException {
         open().create(List.of(node), _ -> {});
-        Files.writeString(
-                open().location(node).conf(),
-                """
+        Files.writeString(open().location(node).conf(), """
                 ETCD_LISTEN_PEER_URLS="http://%1$s:%3$d"
                 ETCD_LISTEN_CLIENT_URLS="http://%1$s:%2$d,http://localhost:%2$d"
-                """
-                        .formatted(node.vm(), client, peer));
+                """.formatted(node.vm(), client, peer));
         open().launch(node, ShellCommand.of("turtled"));
         return Files.readAllLines(bin.resolve("calls")).stream()
                 .filter(call -> call.startsWith("create"))
@@ -96,24 +96,17 @@ class PublishedPortsIT {
 
     @Test
     void noTwoSeatsChooseTheSamePorts() {
-        var endpoints =
-                IntStream.rangeClosed(1, 99)
-                        .boxed()
-                        .flatMap(seat -> endpointsOfSeat(seat).stream())
-                        .toList();
+        var endpoints = IntStream.rangeClosed(1, 99)
+                .boxed()
+                .flatMap(seat -> endpointsOfSeat(seat).stream())
+                .toList();
         assertThat(endpoints).hasSize(99 * 7 * 2).doesNotHaveDuplicates();
     }
 
     private static List<String> endpointsOfSeat(int seat) {
-        var nodes =
-                IntStream.rangeClosed(2, 8)
-                        .mapToObj(
-                                i ->
-                                        new NodeSpec(
-                                                "n" + i,
-                                                "127.0.0." + i,
-                                                "10.1.%d.%d".formatted(seat, i)))
-                        .toList();
+        var nodes = IntStream.rangeClosed(2, 8)
+                .mapToObj(i -> new NodeSpec("n" + i, "127.0.0." + i, "10.1.%d.%d".formatted(seat, i)))
+                .toList();
         var ports = PublishedPorts.freeFor(nodes);
         return nodes.stream()
                 .flatMap(node -> Stream.of(ports.endpoint(node, 2379), ports.endpoint(node, 2380)))
@@ -144,8 +137,6 @@ class PublishedPortsIT {
     @Test
     void dockerDesktopInWslKeepsTheUser() throws IOException {
         dockerIs("Docker Desktop|6.6.87.2-microsoft-standard-WSL2|[name=seccomp]");
-        assertThat(start(A, 2379, 2380))
-                .contains("--publish=127.0.0.1:")
-                .doesNotContain("--user=0:0");
+        assertThat(start(A, 2379, 2380)).contains("--publish=127.0.0.1:").doesNotContain("--user=0:0");
     }
 }

@@ -38,7 +38,8 @@ class CtrlCHandlerIT {
             ctrlC(endless);
             assertThat(output.readLine()).isEqualTo("told");
             ctrlC(endless);
-            assertThat(endless.waitFor(TestTimeouts.seconds(30), TimeUnit.SECONDS)).isTrue();
+            assertThat(endless.waitFor(TestTimeouts.seconds(30), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(endless.exitValue()).isEqualTo(130);
         } finally {
             endless.destroyForcibly();

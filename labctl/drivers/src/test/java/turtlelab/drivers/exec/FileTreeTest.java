@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileTreeTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void everythingBelowIsRemovedAndNothingThatALinkLeadsTo() throws Exception {

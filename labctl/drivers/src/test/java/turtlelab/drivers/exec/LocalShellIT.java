@@ -15,7 +15,9 @@ import turtlelab.common.base.TestTimeouts;
 
 class LocalShellIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final LocalShell shell = new LocalShell(TestTimeouts.ofSeconds(10));
 
     @Test
@@ -26,10 +28,9 @@ class LocalShellIT {
 
     @Test
     void aCommandFindsItsEnvironmentAndItsFolder() {
-        var command =
-                ShellCommand.of("sh", "-c", "echo $COLOUR; pwd")
-                        .with(Map.of("COLOUR", "green"))
-                        .in(folder);
+        var command = ShellCommand.of("sh", "-c", "echo $COLOUR; pwd")
+                .with(Map.of("COLOUR", "green"))
+                .in(folder);
         assertThat(shell.expect(command)).isEqualTo("green\n" + folder + "\n");
     }
 
@@ -50,15 +51,13 @@ class LocalShellIT {
 
     @Test
     void aProgramThatIsNotThereIsNamed() {
-        assertThatThrownBy(() -> shell.run(ShellCommand.of("no-such-program")))
-                .hasMessageContaining("no-such-program");
+        assertThatThrownBy(() -> shell.run(ShellCommand.of("no-such-program"))).hasMessageContaining("no-such-program");
     }
 
     @Test
     void followedLinesArriveOneByOne() throws InterruptedException {
         var lines = new ArrayList<String>();
-        int exit =
-                shell.follow(ShellCommand.of("sh", "-c", "echo a; echo b >&2; exit 2"), lines::add);
+        int exit = shell.follow(ShellCommand.of("sh", "-c", "echo a; echo b >&2; exit 2"), lines::add);
         assertThat(lines).containsExactly("a", "b");
         assertThat(exit).isEqualTo(2);
     }
@@ -67,13 +66,10 @@ class LocalShellIT {
     void aStreamedLineArrivesWhileTheCommandStillRuns() throws InterruptedException {
         var lines = new ArrayList<String>();
         var script = "echo a; echo no >&2; until [ -e seen ]; do sleep 0.01; done; echo b; exit 2";
-        var output =
-                shell.stream(
-                        ShellCommand.of("sh", "-c", script).in(folder),
-                        line -> {
-                            lines.add(line);
-                            shell.write(folder.resolve("seen"), line);
-                        });
+        var output = shell.stream(ShellCommand.of("sh", "-c", script).in(folder), line -> {
+            lines.add(line);
+            shell.write(folder.resolve("seen"), line);
+        });
         assertThat(lines).containsExactly("a", "b");
         assertThat(output).isEqualTo(new ShellOutput(2, "", "no\n"));
     }
@@ -82,15 +78,10 @@ class LocalShellIT {
     void aLineWithoutAnEndArrivesInPieces() throws InterruptedException {
         var pieces = new ArrayList<Integer>();
         var zeros = 3 * LineSplitter.MAX_LINE_LENGTH + 1;
-        shell.stream(
-                ShellCommand.of("head", "-c", "" + zeros, "/dev/zero"),
-                piece -> pieces.add(piece.length()));
+        shell.stream(ShellCommand.of("head", "-c", "" + zeros, "/dev/zero"), piece -> pieces.add(piece.length()));
         assertThat(pieces)
                 .containsExactly(
-                        LineSplitter.MAX_LINE_LENGTH,
-                        LineSplitter.MAX_LINE_LENGTH,
-                        LineSplitter.MAX_LINE_LENGTH,
-                        1);
+                        LineSplitter.MAX_LINE_LENGTH, LineSplitter.MAX_LINE_LENGTH, LineSplitter.MAX_LINE_LENGTH, 1);
     }
 
     @Test
@@ -103,25 +94,18 @@ class LocalShellIT {
     /** For example out of memory: the command would block on its pipe, and the caller with it. */
     @Test
     void aReadFailureKillsTheCommandAndIsReported() {
-        assertThatThrownBy(
-                        () ->
-                                shell.stream(
-                                        ShellCommand.of("yes"),
-                                        _ -> {
-                                            throw new AssertionError("no room");
-                                        }))
+        assertThatThrownBy(() -> shell.stream(ShellCommand.of("yes"), _ -> {
+                    throw new AssertionError("no room");
+                }))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("no room");
     }
 
     @Test
     void aClosedConsumerKillsTheCommandWithoutAnError() throws InterruptedException {
-        var output =
-                shell.stream(
-                        ShellCommand.of("yes"),
-                        _ -> {
-                            throw new UncheckedIOException(new IOException("nobody reads on"));
-                        });
+        var output = shell.stream(ShellCommand.of("yes"), _ -> {
+            throw new UncheckedIOException(new IOException("nobody reads on"));
+        });
         assertThat(output.succeeded()).isFalse();
     }
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LogOffsetTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private List<String> linesAfter(String before, String after) throws IOException {
         var log = Files.writeString(folder.resolve("log"), before);
@@ -22,8 +23,7 @@ class LogOffsetTest {
 
     @Test
     void identicalLinesOfAnEarlierRunAreLeftOut() throws IOException {
-        assertThat(linesAfter("a\nbad flag\n", "a\nbad flag\nbad flag\n"))
-                .containsExactly("bad flag");
+        assertThat(linesAfter("a\nbad flag\n", "a\nbad flag\nbad flag\n")).containsExactly("bad flag");
     }
 
     @Test

@@ -25,7 +25,9 @@ class LocalDriverIT {
 
     private static final NodeSpec TURTLE = new NodeSpec("turtle1", "127.2.2.2", "127.2.2.2");
 
-    @TempDir Path state;
+    @TempDir
+    Path state;
+
     private LocalDriver driver;
 
     @BeforeEach
@@ -42,22 +44,16 @@ class LocalDriverIT {
     private void launchDaemon() {
         driver.launch(
                 TURTLE,
-                ShellCommand.of(
-                                "sh",
-                                "-c",
-                                "echo out $COLOUR; echo err >&2; read x; exec sleep 600")
+                ShellCommand.of("sh", "-c", "echo out $COLOUR; echo err >&2; read x; exec sleep 600")
                         .with(Map.of("COLOUR", "green")));
     }
 
     private void signal(String signal, long pid) {
-        driver.shell(TURTLE)
-                .expect(ShellCommand.of("/bin/sh", "-c", "kill -" + signal + " " + pid));
+        driver.shell(TURTLE).expect(ShellCommand.of("/bin/sh", "-c", "kill -" + signal + " " + pid));
     }
 
     private static void eventually(BooleanSupplier condition) throws InterruptedException {
-        boolean came =
-                Deadline.in(TestTimeouts.ofSeconds(10), Clock.SYSTEM)
-                        .await(Duration.ofMillis(10), condition);
+        boolean came = Deadline.in(TestTimeouts.ofSeconds(10), Clock.SYSTEM).await(Duration.ofMillis(10), condition);
         assertThat(came).isTrue();
     }
 
@@ -74,9 +70,7 @@ class LocalDriverIT {
         var first = driver.process(TURTLE);
         driver = new LocalDriver(state);
         launchDaemon();
-        assertThat(driver.process(TURTLE).map(NodeProcess::pid))
-                .isPresent()
-                .isEqualTo(first.map(NodeProcess::pid));
+        assertThat(driver.process(TURTLE).map(NodeProcess::pid)).isPresent().isEqualTo(first.map(NodeProcess::pid));
     }
 
     @Test
@@ -106,7 +100,8 @@ class LocalDriverIT {
     @Test
     void aReusedPidIsNotOurDaemon() throws IOException {
         var home = state.resolve("turtle1");
-        var stranger = new ProcessBuilder("sleep", "600").directory(home.toFile()).start();
+        var stranger =
+                new ProcessBuilder("sleep", "600").directory(home.toFile()).start();
         try {
             var stat = read(Path.of("/proc/" + stranger.pid() + "/stat"));
             long start = ProcessIdentity.parse(stat).orElseThrow().identity().startTicks();
@@ -125,7 +120,8 @@ class LocalDriverIT {
         var process = new ProcessIdentity(4711, 42);
         var home = state.resolve("turtle1");
         var record = Files.writeString(home.resolve("pid"), PidFile.format(process, home));
-        var copy = Files.copy(record, Files.createDirectory(state.resolve("copy")).resolve("pid"));
+        var copy =
+                Files.copy(record, Files.createDirectory(state.resolve("copy")).resolve("pid"));
         assertThat(new PidFile(record).isCopied()).isFalse();
         assertThat(new PidFile(copy).isCopied()).isTrue();
         assertThat(ProcessIdentity.parse(Files.readString(copy)))

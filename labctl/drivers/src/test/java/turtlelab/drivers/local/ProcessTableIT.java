@@ -17,10 +17,10 @@ import turtlelab.drivers.api.HostTools;
 
 class ProcessTableIT {
 
-    private static final String STAT =
-            "42 (etcd) S 1 42 42 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 9 0 777123 1000 50";
+    private static final String STAT = "42 (etcd) S 1 42 42 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 9 0 777123 1000 50";
 
-    @TempDir Path proc;
+    @TempDir
+    Path proc;
 
     /** As with a process that is killed meanwhile, the file can be opened but not read. */
     @Test
@@ -29,7 +29,8 @@ class ProcessTableIT {
         Files.createDirectories(proc.resolve("self"));
         Files.writeString(proc.resolve("self/stat"), STAT);
         Files.writeString(proc.resolve("42/stat"), STAT);
-        var found = new ProcessTable(proc).find(new ProcessIdentity(42, 777_123)).orElseThrow();
+        var found =
+                new ProcessTable(proc).find(new ProcessIdentity(42, 777_123)).orElseThrow();
         assertThat(found.residentBytes()).isZero();
     }
 
@@ -41,9 +42,7 @@ class ProcessTableIT {
         try {
             var identity = table.lookup(process.pid()).orElseThrow().identity();
             BooleanSupplier isPaused = () -> table.find(identity).orElseThrow().paused();
-            assertThat(
-                            Deadline.in(TestTimeouts.ofSeconds(20), Clock.SYSTEM)
-                                    .await(Duration.ofMillis(10), isPaused))
+            assertThat(Deadline.in(TestTimeouts.ofSeconds(20), Clock.SYSTEM).await(Duration.ofMillis(10), isPaused))
                     .isTrue();
             assertThat(table.find(identity).orElseThrow().residentBytes()).isPositive();
         } finally {

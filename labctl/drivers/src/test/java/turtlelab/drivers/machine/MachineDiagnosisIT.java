@@ -22,13 +22,12 @@ import turtlelab.drivers.exec.ShellCommand;
 @EnabledOnOs(OS.LINUX)
 class MachineDiagnosisIT {
     private static final String STARTING = "Starting turtled.service - turtled, one node...\n";
-    private static final String EXITED =
-            "turtled.service: Main process exited, code=exited, status=1/FAILURE\n";
-    private static final String DENIAL =
-            "avc:  denied  { execmem } for  pid=9 comm=\"java\""
-                    + " scontext=system_u:system_r:init_t:s0 tclass=process permissive=";
+    private static final String EXITED = "turtled.service: Main process exited, code=exited, status=1/FAILURE\n";
+    private static final String DENIAL = "avc:  denied  { execmem } for  pid=9 comm=\"java\""
+            + " scontext=system_u:system_r:init_t:s0 tclass=process permissive=";
 
-    @TempDir Path bin;
+    @TempDir
+    Path bin;
 
     @BeforeEach
     void installFakes() throws IOException {
@@ -54,10 +53,9 @@ class MachineDiagnosisIT {
 
     private String diagnose() {
         var script = MachineDiagnosis.command().args().getLast().replace("/var/log/audit/", "");
-        var command =
-                ShellCommand.of("/bin/sh", "-c", script)
-                        .with(Map.of("PATH", bin + ":/usr/bin:/bin"))
-                        .in(bin);
+        var command = ShellCommand.of("/bin/sh", "-c", script)
+                .with(Map.of("PATH", bin + ":/usr/bin:/bin"))
+                .in(bin);
         var output = new LocalShell(Duration.ofMinutes(1)).run(command);
         assertThat(output.exitCode()).isZero();
         assertThat(output.err()).isEmpty();
@@ -74,10 +72,7 @@ class MachineDiagnosisIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     Failed to mark memory page as executable - check | rebuild the Packer image
                     turtled.service: Failed with result 'oom-kill'.  | LAB_MEMORY=
                     Terminating due to java.lang.OutOfMemoryError    | TURTLED_HEAP

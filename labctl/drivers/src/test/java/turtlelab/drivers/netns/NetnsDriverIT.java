@@ -28,7 +28,9 @@ class NetnsDriverIT {
     private static final NodeSpec ONE = new NodeSpec("turtle1", "127.2.31.2", "10.231.7.2");
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.31.3", "10.231.7.3");
 
-    @TempDir Path state;
+    @TempDir
+    Path state;
+
     private final Shell here = new LocalShell(TestTimeouts.ofSeconds(10));
     private NetnsDriver driver;
 
@@ -56,10 +58,8 @@ class NetnsDriverIT {
 
     private static List<String> linksOnTheLan() throws SocketException {
         return Collections.list(NetworkInterface.getNetworkInterfaces()).stream()
-                .filter(
-                        link ->
-                                Collections.list(link.getInetAddresses()).stream()
-                                        .anyMatch(it -> it.getHostAddress().startsWith("10.231.7")))
+                .filter(link -> Collections.list(link.getInetAddresses()).stream()
+                        .anyMatch(it -> it.getHostAddress().startsWith("10.231.7")))
                 .map(NetworkInterface::getName)
                 .toList();
     }
@@ -113,8 +113,7 @@ class NetnsDriverIT {
         var old = home.resolve("old");
         new NetnsDriver(old).create(List.of(ONE, TWO), _ -> {});
         var moved = new NetnsDriver(Files.move(old, home.resolve("new")));
-        assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr")))
-                .contains("10.231.7.2/24");
+        assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr"))).contains("10.231.7.2/24");
         moved.destroy(List.of(ONE, TWO));
         assertThat(linksOnTheLan()).isEmpty();
         assertThat(namespaces()).isEqualTo(before);
@@ -129,8 +128,7 @@ class NetnsDriverIT {
         var second = new NetnsDriver(place);
         try {
             second.create(List.of(other), _ -> {});
-            assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr")))
-                    .contains("10.231.7.2/24");
+            assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr"))).contains("10.231.7.2/24");
         } finally {
             second.destroy(List.of(other));
             moved.destroy(List.of(ONE));

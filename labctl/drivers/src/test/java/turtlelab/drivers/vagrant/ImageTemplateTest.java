@@ -42,8 +42,7 @@ class ImageTemplateTest {
         "10-x86_64, <up>e<wait><down><down><end><wait>, x<leftCtrlOff>",
         "10-aarch64, <up>e<wait><down><down><end><wait>, x<leftCtrlOff>"
     })
-    void eachIsoGetsTheKeysOfItsBootLoader(String release, String edit, String boot)
-            throws IOException {
+    void eachIsoGetsTheKeysOfItsBootLoader(String release, String edit, String boot) throws IOException {
         var file = "releases/centos-stream-%s.pkrvars.hcl".formatted(release);
         assertThat(all("iso_boot_command = \"(.*)\"", file).getFirst())
                 .startsWith(edit)

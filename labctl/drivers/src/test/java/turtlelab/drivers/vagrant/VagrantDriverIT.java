@@ -22,8 +22,7 @@ class VagrantDriverIT {
 
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.32.3", "10.232.7.3");
     private static final String STAT = "417 (java) T 1 417 417 0 -1 4194560" + " 7".repeat(13);
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             Host turtle1
               HostName 127.0.0.1
               Port 2222
@@ -33,7 +32,8 @@ class VagrantDriverIT {
               User vagrant
             """;
 
-    @TempDir Path state;
+    @TempDir
+    Path state;
 
     @Test
     void theDaemonIsParsedFromTheProbeOutput() {
@@ -74,25 +74,17 @@ class VagrantDriverIT {
 
     @Test
     void aPortThatVagrantHasMovedIsReachedWhereItIs() throws IOException {
-        var machine =
-                Files.createDirectories(state.resolve(".vagrant/machines/turtle2/virtualbox"));
+        var machine = Files.createDirectories(state.resolve(".vagrant/machines/turtle2/virtualbox"));
         Files.writeString(machine.resolve("id"), "1");
         Files.writeString(machine.resolve("endpoints.json"), "{\"2380\":\"127.0.0.1:2201\"}");
-        assertThat(new VagrantDriver(state.resolve(".lab")).endpoint(TWO, 2380))
-                .isEqualTo("127.0.0.1:2201");
+        assertThat(new VagrantDriver(state.resolve(".lab")).endpoint(TWO, 2380)).isEqualTo("127.0.0.1:2201");
     }
 
     @Test
     void openSshReadsAPathWithSpacesQuotesAndPercentSignsUnchanged() {
         assumeTrue(HostTools.findMissing(System.getenv(), "ssh").isEmpty(), "needs OpenSSH");
         var path = Path.of("/my \"lab\"/100%/socket");
-        var print =
-                ShellCommand.of(
-                        "ssh",
-                        "-G",
-                        "-F/dev/null",
-                        SshShell.pathOption("ControlPath", path),
-                        "host");
+        var print = ShellCommand.of("ssh", "-G", "-F/dev/null", SshShell.pathOption("ControlPath", path), "host");
         assertThat(new LocalShell(TestTimeouts.ofSeconds(20)).expect(print).lines())
                 .contains("controlpath " + path);
     }

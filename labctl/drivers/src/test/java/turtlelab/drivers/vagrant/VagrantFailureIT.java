@@ -33,13 +33,15 @@ import turtlelab.drivers.machine.UnitStartException;
 class VagrantFailureIT {
 
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.32.3", "10.232.7.3");
-    private static final ShellCommand DAEMON =
-            ShellCommand.of("turtled").with(Map.of("TURTLED_HEAP", "512m"));
+    private static final ShellCommand DAEMON = ShellCommand.of("turtled").with(Map.of("TURTLED_HEAP", "512m"));
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    @TempDir Path bin;
-    @TempDir Path folder;
+    @TempDir
+    Path bin;
+
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void installFakes() throws IOException {
@@ -47,8 +49,7 @@ class VagrantFailureIT {
             try (var script = VagrantFailureIT.class.getResourceAsStream(name)) {
                 Files.copy(script, bin.resolve(name));
             }
-            Files.setPosixFilePermissions(
-                    bin.resolve(name), PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.setPosixFilePermissions(bin.resolve(name), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
 
@@ -155,8 +156,7 @@ class VagrantFailureIT {
         var making = CompletableFuture.runAsync(() -> open().create(List.of(TWO), _ -> {}));
         awaitMachine();
         open().destroy(List.of(TWO)); // another labctl
-        assertThat(calls())
-                .containsSubsequence("up --provision turtle2", "ended", "destroy --force turtle2");
+        assertThat(calls()).containsSubsequence("up --provision turtle2", "ended", "destroy --force turtle2");
         assertThatThrownBy(making::join)
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(CommandFailedException.class);
@@ -172,8 +172,7 @@ class VagrantFailureIT {
 
     @Test
     void aVagrantFailureShowsItsLastOutput() throws IOException {
-        Files.writeString(
-                bin.resolve("vagrant"), "#!/bin/sh\necho 'the disk image is full'\nexit 1\n");
+        Files.writeString(bin.resolve("vagrant"), "#!/bin/sh\necho 'the disk image is full'\nexit 1\n");
         assertThatThrownBy(() -> open().create(List.of(TWO), _ -> {}))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("the disk image is full");
@@ -181,8 +180,7 @@ class VagrantFailureIT {
 
     @Test
     void aMachineThatIsOffHidesNoOther() throws IOException {
-        assertThatThrownBy(
-                        () -> open().sshArgs(new NodeSpec("turtle1", "127.2.32.2", "10.232.7.2")))
+        assertThatThrownBy(() -> open().sshArgs(new NodeSpec("turtle1", "127.2.32.2", "10.232.7.2")))
                 .isInstanceOf(MachineLostException.class)
                 .hasMessageContaining("the machine turtle1 does not run");
         for (var node : List.of(TWO, new NodeSpec("turtle3", "127.2.32.4", "10.232.7.4"), TWO)) {
@@ -220,9 +218,7 @@ class VagrantFailureIT {
     @Test
     void aUnitThatFailsIsReportedWithCauseAndFixFirst() throws IOException {
         sshExitsWith(1, "Job for turtled.service failed.\n");
-        Files.writeString(
-                bin.resolve("diagnosis"),
-                """
+        Files.writeString(bin.resolve("diagnosis"), """
                 journal of turtled:
                   Failed to mark memory page as executable
                 fix: SELinux stops Java: run `vagrant provision`
@@ -230,10 +226,8 @@ class VagrantFailureIT {
                 """);
         assertThatThrownBy(() -> open().launch(TWO, DAEMON))
                 .isInstanceOfSatisfying(
-                        LabException.class,
-                        e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNAVAILABLE))
-                .hasMessage(
-                        """
+                        LabException.class, e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNAVAILABLE))
+                .hasMessage("""
                         turtle2 did not start: SELinux stops Java
                           fix: run `vagrant provision`
                           also: the disk is full

@@ -23,7 +23,8 @@ class YamlFileTest {
     private static final String TEXT = "# für alle\ndriver: local\nnodes: [a, b]\n";
     private static final Form EXPECTED = new Form("local", List.of("a", "b"));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     record Form(@Nullable String driver, @Nullable List<String> nodes) {}
 
@@ -53,10 +54,7 @@ class YamlFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     nodes:;\t- a                | f:2: this line is indented with a tab
                     driver: local;\tnodes: [a]  | f:2: this line is indented with a tab
                     nodes: [;\ta,;\tb;]         | f:2: this line is indented with a tab
@@ -103,9 +101,7 @@ class YamlFileTest {
         Files.write(file, "# für\ndriver: für".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> YamlFile.read(file))
                 .hasMessage(
-                        "%s:2: the characters of 'für' are in an unknown encoding: save the file as"
-                                + " UTF-8",
-                        file);
+                        "%s:2: the characters of 'für' are in an unknown encoding: save the file as" + " UTF-8", file);
     }
 
     @Test

@@ -47,8 +47,7 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     /** A cluster whose endpoints may change. */
-    public GrpcCluster(
-            EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials) {
+    public GrpcCluster(EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials) {
         this.credentials = credentials;
         this.resolver = resolver;
         this.timeouts = timeouts;
@@ -119,8 +118,7 @@ public final class GrpcCluster implements AutoCloseable {
         return endpoints().stream().filter(it -> !before.contains(it)).toList();
     }
 
-    private <T> T invoke(String endpoint, Function<Channel, T> call, Deadline deadline)
-            throws GrpcCallException {
+    private <T> T invoke(String endpoint, Function<Channel, T> call, Deadline deadline) throws GrpcCallException {
         try {
             var channel = channels.computeIfAbsent(endpoint, this::open);
             var limited = GrpcChannels.withDeadline(channel, deadline);
@@ -151,12 +149,10 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     private ManagedChannel open(String endpoint) {
-        var builder =
-                GrpcChannels.to(endpoint, credentials)
-                        .maxInboundMessageSize(Integer.MAX_VALUE)
-                        .withOption(
-                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                (int) timeouts.dial().toMillis());
+        var builder = GrpcChannels.to(endpoint, credentials)
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
+                        timeouts.dial().toMillis());
         if (timeouts.keepalive().isPositive()) {
             builder.keepAliveTime(timeouts.keepalive().toNanos(), TimeUnit.NANOSECONDS);
         }

@@ -12,8 +12,7 @@ import java.time.Duration;
  * @param keepaliveTimeout how long to wait for the ping's acknowledgement before closing the
  *     connection; zero means gRPC's 20 seconds
  */
-public record GrpcTimeouts(
-        Duration dial, Duration call, Duration keepalive, Duration keepaliveTimeout) {
+public record GrpcTimeouts(Duration dial, Duration call, Duration keepalive, Duration keepaliveTimeout) {
 
     /** Uses etcdctl's keepalive defaults. */
     public static GrpcTimeouts of(Duration dial, Duration call) {

@@ -54,37 +54,26 @@ public record CtlContext(
 
     /** The same on other streams. */
     public CtlContext withStreams(StdStreams others) {
-        return new CtlContext(
-                others, environment, time, guard, snapshotRunner, certificates, timeout, route);
+        return new CtlContext(others, environment, time, guard, snapshotRunner, certificates, timeout, route);
     }
 
     /** The same under a guard, which is asked before a member is added. */
     public CtlContext guardedBy(MemberAddGuard other) {
-        return new CtlContext(
-                streams, environment, time, other, snapshotRunner, certificates, timeout, route);
+        return new CtlContext(streams, environment, time, other, snapshotRunner, certificates, timeout, route);
     }
 
     public CtlContext with(TlsFiles others) {
-        return new CtlContext(
-                streams, environment, time, guard, snapshotRunner, others, timeout, route);
+        return new CtlContext(streams, environment, time, guard, snapshotRunner, others, timeout, route);
     }
 
     /** Returns a copy with another default timeout. */
     public CtlContext withTimeout(Duration limit) {
         return new CtlContext(
-                streams,
-                environment,
-                time,
-                guard,
-                snapshotRunner,
-                certificates,
-                Optional.of(limit),
-                route);
+                streams, environment, time, guard, snapshotRunner, certificates, Optional.of(limit), route);
     }
 
     /** The same for members that are not reachable at their advertised URLs. */
     public CtlContext routedBy(UnaryOperator<String> other) {
-        return new CtlContext(
-                streams, environment, time, guard, snapshotRunner, certificates, timeout, other);
+        return new CtlContext(streams, environment, time, guard, snapshotRunner, certificates, timeout, other);
     }
 }

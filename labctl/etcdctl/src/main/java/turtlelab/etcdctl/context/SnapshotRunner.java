@@ -8,8 +8,7 @@ import java.util.List;
  */
 public interface SnapshotRunner {
     /** Used when turtled cannot be found. */
-    SnapshotRunner NONE =
-            _ -> new Result(false, "", "Error: snapshots are read by turtled, which was not found");
+    SnapshotRunner NONE = _ -> new Result(false, "", "Error: snapshots are read by turtled, which was not found");
 
     /** The outcome and the output of a run. */
     record Result(boolean succeeded, String out, String err) {}

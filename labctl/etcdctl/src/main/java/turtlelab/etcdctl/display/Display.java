@@ -130,7 +130,6 @@ public interface Display {
     }
 
     private CtlException unsupported() {
-        return new CtlException(
-                BAD_FEATURE, "Error: " + name() + " not supported as output format");
+        return new CtlException(BAD_FEATURE, "Error: " + name() + " not supported as output format");
     }
 }

@@ -228,15 +228,12 @@ public final class FieldsDisplay implements Display {
         if (response instanceof AuthUserGetResponse || response instanceof AuthUserListResponse) {
             Display.super.message(response, lines);
         }
-        header(
-                (ResponseHeader)
-                        response.getField(
-                                response.getDescriptorForType().findFieldByName("header")));
+        header((ResponseHeader)
+                response.getField(response.getDescriptorForType().findFieldByName("header")));
         if (response instanceof AuthRoleListResponse) {
-            out.println(
-                    lines.stream()
-                            .map(it -> " " + GoText.quoted(it.getBytes(UTF_8)))
-                            .collect(Collectors.joining("", "\"Roles\" :", "")));
+            out.println(lines.stream()
+                    .map(it -> " " + GoText.quoted(it.getBytes(UTF_8)))
+                    .collect(Collectors.joining("", "\"Roles\" :", "")));
         } else if (response instanceof AuthRoleGetResponse role) {
             for (var each : role.getPermList()) {
                 field("PermType", " " + each.getPermType());

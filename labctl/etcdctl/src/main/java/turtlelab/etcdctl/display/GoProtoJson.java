@@ -26,9 +26,7 @@ final class GoProtoJson {
     }
 
     private static boolean isShown(Message message, FieldDescriptor field) {
-        return field.isRepeated()
-                ? message.getRepeatedFieldCount(field) > 0
-                : message.hasField(field);
+        return field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : message.hasField(field);
     }
 
     private static String member(Message message, FieldDescriptor field) {
@@ -37,15 +35,12 @@ final class GoProtoJson {
         if (oneof == null) {
             return GoText.json(field.getName()) + ":" + value(field, value);
         }
-        return "\"%s\":{\"%s\":%s}"
-                .formatted(camel(oneof.getName()), camel(field.getName()), value(field, value));
+        return "\"%s\":{\"%s\":%s}".formatted(camel(oneof.getName()), camel(field.getName()), value(field, value));
     }
 
     private static String value(FieldDescriptor field, Object value) {
         if (value instanceof List<?> items) {
-            return items.stream()
-                    .map(it -> single(field, it))
-                    .collect(Collectors.joining(",", "[", "]"));
+            return items.stream().map(it -> single(field, it)).collect(Collectors.joining(",", "[", "]"));
         }
         return single(field, value);
     }
@@ -53,14 +48,11 @@ final class GoProtoJson {
     private static String single(FieldDescriptor field, Object value) {
         return switch (value) {
             case Message message -> of(message);
-            case ByteString bytes ->
-                    '"' + Base64.getEncoder().encodeToString(bytes.toByteArray()) + '"';
+            case ByteString bytes -> '"' + Base64.getEncoder().encodeToString(bytes.toByteArray()) + '"';
             case String text -> GoText.json(text);
             case EnumValueDescriptor constant -> String.valueOf(constant.getNumber());
-            case Long number when field.getType() == FieldDescriptor.Type.UINT64 ->
-                    Long.toUnsignedString(number);
-            case Integer number when field.getType() == FieldDescriptor.Type.UINT32 ->
-                    Integer.toUnsignedString(number);
+            case Long number when field.getType() == FieldDescriptor.Type.UINT64 -> Long.toUnsignedString(number);
+            case Integer number when field.getType() == FieldDescriptor.Type.UINT32 -> Integer.toUnsignedString(number);
             default -> value.toString();
         };
     }

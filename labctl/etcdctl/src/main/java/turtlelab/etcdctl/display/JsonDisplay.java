@@ -17,8 +17,7 @@ import turtlelab.common.text.GoText;
 /** The {@code json} format: one line, as Go marshals its structs. */
 public final class JsonDisplay extends MessageDisplay {
 
-    private static final Pattern ID =
-            Pattern.compile("(?<=[{,]\"(?:cluster_id|member_id|ID)\":)\\d+");
+    private static final Pattern ID = Pattern.compile("(?<=[{,]\"(?:cluster_id|member_id|ID)\":)\\d+");
 
     private final PrintStream out;
     private final boolean hasHexIds;
@@ -44,31 +43,22 @@ public final class JsonDisplay extends MessageDisplay {
         var json = GoProtoJson.of(response);
         out.println(
                 hasHexIds
-                        ? ID.matcher(json)
-                                .replaceAll(
-                                        it ->
-                                                "\"%x\""
-                                                        .formatted(
-                                                                Long.parseUnsignedLong(it.group())))
+                        ? ID.matcher(json).replaceAll(it -> "\"%x\"".formatted(Long.parseUnsignedLong(it.group())))
                         : json);
     }
 
     /** Go's client has its own struct; a watch that ended without a response has no header. */
     @Override
     public void watch(WatchResponse response) {
-        var events =
-                response.getEventsList().stream()
-                        .map(GoProtoJson::of)
-                        .collect(Collectors.joining(",", "[", "]"));
-        out.println(
-                "{\"Header\":%s,\"Events\":%s,\"CompactRevision\":%d,\"Canceled\":%s,"
-                        .concat("\"Created\":%s}")
-                        .formatted(
-                                GoProtoJson.of(response.getHeader()),
-                                response.hasHeader() ? events : "null",
-                                response.getCompactRevision(),
-                                response.getCanceled(),
-                                response.getCreated()));
+        var events = response.getEventsList().stream().map(GoProtoJson::of).collect(Collectors.joining(",", "[", "]"));
+        out.println("{\"Header\":%s,\"Events\":%s,\"CompactRevision\":%d,\"Canceled\":%s,"
+                .concat("\"Created\":%s}")
+                .formatted(
+                        GoProtoJson.of(response.getHeader()),
+                        response.hasHeader() ? events : "null",
+                        response.getCompactRevision(),
+                        response.getCanceled(),
+                        response.getCreated()));
     }
 
     @Override
@@ -76,19 +66,15 @@ public final class JsonDisplay extends MessageDisplay {
         lease(
                 response.getHeader(),
                 "\"ID\":%d,\"TTL\":%d,\"Error\":%s"
-                        .formatted(
-                                response.getID(),
-                                response.getTTL(),
-                                GoText.json(response.getError())));
+                        .formatted(response.getID(), response.getTTL(), GoText.json(response.getError())));
     }
 
     @Override
     public void timeToLive(LeaseTimeToLiveResponse response, boolean keys) {
-        var attached =
-                response.getKeysList().stream()
-                        .map(it -> Base64.getEncoder().encodeToString(it.toByteArray()))
-                        .map(it -> '"' + it + '"')
-                        .collect(Collectors.joining(",", "[", "]"));
+        var attached = response.getKeysList().stream()
+                .map(it -> Base64.getEncoder().encodeToString(it.toByteArray()))
+                .map(it -> '"' + it + '"')
+                .collect(Collectors.joining(",", "[", "]"));
         lease(
                 response.getHeader(),
                 "\"id\":%d,\"ttl\":%d,\"granted-ttl\":%d,\"keys\":%s"
@@ -101,18 +87,12 @@ public final class JsonDisplay extends MessageDisplay {
 
     @Override
     public void keepAlive(LeaseKeepAliveResponse response) {
-        lease(
-                response.getHeader(),
-                "\"ID\":%d,\"TTL\":%d".formatted(response.getID(), response.getTTL()));
+        lease(response.getHeader(), "\"ID\":%d,\"TTL\":%d".formatted(response.getID(), response.getTTL()));
     }
 
     @Override
     public void leases(ResponseHeader header, List<Long> ids) {
-        lease(
-                header,
-                ids.stream()
-                        .map("{\"id\":%d}"::formatted)
-                        .collect(Collectors.joining(",", "\"leases\":[", "]")));
+        lease(header, ids.stream().map("{\"id\":%d}"::formatted).collect(Collectors.joining(",", "\"leases\":[", "]")));
     }
 
     /** Go's client has structures of its own here, with the header's fields among theirs. */
@@ -123,31 +103,21 @@ public final class JsonDisplay extends MessageDisplay {
 
     @Override
     public void hashes(List<EndpointHash> endpoints) {
-        out.println(
-                endpoints.stream()
-                        .map(
-                                it ->
-                                        "{\"Endpoint\":%s,\"HashKV\":%s}"
-                                                .formatted(
-                                                        GoText.json(it.endpoint()),
-                                                        GoProtoJson.of(it.response())))
-                        .collect(Collectors.joining(",", "[", "]")));
+        out.println(endpoints.stream()
+                .map(it -> "{\"Endpoint\":%s,\"HashKV\":%s}"
+                        .formatted(GoText.json(it.endpoint()), GoProtoJson.of(it.response())))
+                .collect(Collectors.joining(",", "[", "]")));
     }
 
     @Override
     public void snapshot(SnapshotStatus status) {
-        out.println(
-                "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
-                        .formatted(
-                                status.hash(), status.revision(), status.keys(), status.bytes()));
+        out.println("{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
+                .formatted(status.hash(), status.revision(), status.keys(), status.bytes()));
     }
 
     @Override
     public void health(List<EndpointHealth> endpoints) {
-        out.println(
-                endpoints.stream()
-                        .map(JsonDisplay::json)
-                        .collect(Collectors.joining(",", "[", "]")));
+        out.println(endpoints.stream().map(JsonDisplay::json).collect(Collectors.joining(",", "[", "]")));
     }
 
     private static String json(EndpointHealth health) {
@@ -161,10 +131,7 @@ public final class JsonDisplay extends MessageDisplay {
 
     @Override
     public void status(List<EndpointStatus> endpoints) {
-        out.println(
-                endpoints.stream()
-                        .map(JsonDisplay::json)
-                        .collect(Collectors.joining(",", "[", "]")));
+        out.println(endpoints.stream().map(JsonDisplay::json).collect(Collectors.joining(",", "[", "]")));
     }
 
     private static String json(EndpointStatus status) {

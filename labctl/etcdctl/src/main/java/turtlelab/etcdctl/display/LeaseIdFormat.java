@@ -6,8 +6,6 @@ public final class LeaseIdFormat {
     private LeaseIdFormat() {}
 
     public static String of(long id) {
-        return id < 0
-                ? "-%15s".formatted(Long.toHexString(-id)).replace(' ', '0')
-                : "%016x".formatted(id);
+        return id < 0 ? "-%15s".formatted(Long.toHexString(-id)).replace(' ', '0') : "%016x".formatted(id);
     }
 }

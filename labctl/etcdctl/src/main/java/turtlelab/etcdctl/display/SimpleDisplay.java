@@ -141,9 +141,8 @@ public final class SimpleDisplay implements Display {
             out.println("lease %s already expired".formatted(name));
             return;
         }
-        out.print(
-                "lease %s granted with TTL(%ds), remaining(%ds)"
-                        .formatted(name, response.getGrantedTTL(), response.getTTL()));
+        out.print("lease %s granted with TTL(%ds), remaining(%ds)"
+                .formatted(name, response.getGrantedTTL(), response.getTTL()));
         if (keys) {
             out.print(", attached keys([");
             for (int i = 0; i < response.getKeysCount(); i++) {
@@ -203,14 +202,11 @@ public final class SimpleDisplay implements Display {
     public void health(List<EndpointHealth> endpoints) {
         for (var each : endpoints) {
             if (!each.isHealthy()) {
-                err.println(
-                        "%s is unhealthy: failed to commit proposal: %s"
-                                .formatted(each.endpoint(), each.error()));
+                err.println("%s is unhealthy: failed to commit proposal: %s".formatted(each.endpoint(), each.error()));
                 continue;
             }
             var line =
-                    "%s is healthy: successfully committed proposal: took = %s"
-                            .formatted(each.endpoint(), each.took());
+                    "%s is healthy: successfully committed proposal: took = %s".formatted(each.endpoint(), each.took());
             out.println(line);
             if (isErrSeparate.getAsBoolean()) {
                 err.println(line);

@@ -12,10 +12,6 @@ import turtlelab.etcdctl.format.ByteSize;
 public record SnapshotStatus(long hash, long revision, long keys, long bytes) {
 
     List<String> cells() {
-        return List.of(
-                Long.toHexString(hash),
-                String.valueOf(revision),
-                String.valueOf(keys),
-                ByteSize.text(bytes));
+        return List.of(Long.toHexString(hash), String.valueOf(revision), String.valueOf(keys), ByteSize.text(bytes));
     }
 }

@@ -21,8 +21,7 @@ public final class TableDisplay implements Display {
 
     @Override
     public void memberList(MemberListResponse response) {
-        var table =
-                new AsciiTable("ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER");
+        var table = new AsciiTable("ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER");
         response.getMembersList().forEach(it -> row(table, MemberCells.of(it)));
         table.lines().forEach(out::println);
     }
@@ -39,18 +38,17 @@ public final class TableDisplay implements Display {
 
     @Override
     public void status(List<EndpointStatus> endpoints) {
-        var table =
-                new AsciiTable(
-                        "ENDPOINT",
-                        "ID",
-                        "VERSION",
-                        "DB SIZE",
-                        "IS LEADER",
-                        "IS LEARNER",
-                        "RAFT TERM",
-                        "RAFT INDEX",
-                        "RAFT APPLIED INDEX",
-                        "ERRORS");
+        var table = new AsciiTable(
+                "ENDPOINT",
+                "ID",
+                "VERSION",
+                "DB SIZE",
+                "IS LEADER",
+                "IS LEARNER",
+                "RAFT TERM",
+                "RAFT INDEX",
+                "RAFT APPLIED INDEX",
+                "ERRORS");
         endpoints.forEach(it -> row(table, it.cells()));
         table.lines().forEach(out::println);
     }

@@ -27,8 +27,7 @@ public final class GlobalFlags {
     }
 
     /** Uses these TLS files unless the named flags were given. */
-    public static void fallBack(
-            ParsedFlags flags, TlsFiles files, String certificate, String key, String caFlag) {
+    public static void fallBack(ParsedFlags flags, TlsFiles files, String certificate, String key, String caFlag) {
         if (files.equals(TlsFiles.NONE)) {
             return;
         }

@@ -72,18 +72,16 @@ public final class GoFlags {
     }
 
     private static void put(ParsedFlags flags, FlagSpec flag, String value) {
-        boolean fits =
-                switch (flag.kind()) {
-                    case TEXT, TEXTS -> true;
-                    case SWITCH -> GoText.parseBool(value).isPresent();
-                    case NUMBER -> isNumber(value);
-                    case DURATION -> GoDuration.parse(value).isPresent();
-                };
+        boolean fits = switch (flag.kind()) {
+            case TEXT, TEXTS -> true;
+            case SWITCH -> GoText.parseBool(value).isPresent();
+            case NUMBER -> isNumber(value);
+            case DURATION -> GoDuration.parse(value).isPresent();
+        };
         if (!fits) {
-            var form =
-                    flag.kind() == FlagSpec.Kind.SWITCH
-                            ? "invalid boolean value \"%s\" for -%s: parse error"
-                            : "invalid value \"%s\" for flag -%s: parse error";
+            var form = flag.kind() == FlagSpec.Kind.SWITCH
+                    ? "invalid boolean value \"%s\" for -%s: parse error"
+                    : "invalid value \"%s\" for flag -%s: parse error";
             throw new GoFlagException(form.formatted(value, flag.name()));
         }
         flags.put(flag, value);

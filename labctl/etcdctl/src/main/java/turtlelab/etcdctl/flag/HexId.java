@@ -44,9 +44,8 @@ public final class HexId {
             return Long.parseLong(text);
         } catch (NumberFormatException _) {
             var isNumber = text.matches("[-+]?\\d+");
-            throw new GoFlagException(
-                    "strconv.ParseInt: parsing \"%s\": %s"
-                            .formatted(text, isNumber ? "value out of range" : "invalid syntax"));
+            throw new GoFlagException("strconv.ParseInt: parsing \"%s\": %s"
+                    .formatted(text, isNumber ? "value out of range" : "invalid syntax"));
         }
     }
 

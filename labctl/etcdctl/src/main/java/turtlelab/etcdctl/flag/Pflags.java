@@ -42,11 +42,10 @@ public final class Pflags {
     private void readName(String arg, Iterator<String> rest, ParsedFlags flags) {
         int end = arg.indexOf('=');
         var name = end < 0 ? arg.substring(2) : arg.substring(2, end);
-        var flag =
-                known.stream()
-                        .filter(it -> it.name().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new GoFlagException("unknown flag: --" + name));
+        var flag = known.stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new GoFlagException("unknown flag: --" + name));
         if (end >= 0) {
             put(flags, flag, arg.substring(end + 1));
         } else if (!flag.takesAValue()) {
@@ -72,8 +71,7 @@ public final class Pflags {
             }
             if (after.isEmpty() && !rest.hasNext()) {
                 throw new GoFlagException(
-                        "flag needs an argument: '%c' in -%c"
-                                .formatted(flag.letter(), flag.letter()));
+                        "flag needs an argument: '%c' in -%c".formatted(flag.letter(), flag.letter()));
             }
             put(flags, flag, after.isEmpty() ? rest.next() : after);
             return;
@@ -85,10 +83,7 @@ public final class Pflags {
                 .filter(it -> it.letter() == letter)
                 .findFirst()
                 .orElseThrow(
-                        () ->
-                                new GoFlagException(
-                                        "unknown shorthand flag: '%c' in -%s"
-                                                .formatted(letter, letters)));
+                        () -> new GoFlagException("unknown shorthand flag: '%c' in -%s".formatted(letter, letters)));
     }
 
     private static void put(ParsedFlags flags, FlagSpec flag, String value) {
@@ -96,8 +91,7 @@ public final class Pflags {
         if (!error.isEmpty()) {
             var name = flag.letter() == FlagSpec.NO_LETTER ? "" : "-" + flag.letter() + ", ";
             throw new GoFlagException(
-                    "invalid argument \"%s\" for \"%s--%s\" flag: %s"
-                            .formatted(value, name, flag.name(), error));
+                    "invalid argument \"%s\" for \"%s--%s\" flag: %s".formatted(value, name, flag.name(), error));
         }
         flags.put(flag, value);
     }
@@ -107,23 +101,17 @@ public final class Pflags {
         return switch (flag.kind()) {
             case TEXT, TEXTS -> "";
             case SWITCH ->
-                    GoText.parseBool(value).isPresent()
-                            ? ""
-                            : "strconv.ParseBool: parsing \"" + value + "\": invalid syntax";
-            case NUMBER ->
-                    GoFlags.isNumber(value)
-                            ? ""
-                            : "strconv.ParseInt: parsing \"" + value + "\": invalid syntax";
-            case DURATION ->
-                    GoDuration.parse(value).isPresent() ? "" : "time: " + durationError(value);
+                GoText.parseBool(value).isPresent()
+                        ? ""
+                        : "strconv.ParseBool: parsing \"" + value + "\": invalid syntax";
+            case NUMBER -> GoFlags.isNumber(value) ? "" : "strconv.ParseInt: parsing \"" + value + "\": invalid syntax";
+            case DURATION -> GoDuration.parse(value).isPresent() ? "" : "time: " + durationError(value);
         };
     }
 
     private static String durationError(String value) {
         var form =
-                value.matches("[-+]?[\\d.]*\\d[\\d.]*")
-                        ? "missing unit in duration \"%s\""
-                        : "invalid duration \"%s\"";
+                value.matches("[-+]?[\\d.]*\\d[\\d.]*") ? "missing unit in duration \"%s\"" : "invalid duration \"%s\"";
         return form.formatted(value);
     }
 }

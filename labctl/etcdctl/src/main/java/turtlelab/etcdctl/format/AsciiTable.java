@@ -24,17 +24,17 @@ public final class AsciiTable {
     public List<String> lines() {
         var columns = IntStream.range(0, headings.size()).boxed().toList();
         var widths = columns.stream().map(this::width).toList();
-        var frame =
-                widths.stream()
-                        .map(it -> "-".repeat(it + 2))
-                        .collect(Collectors.joining("+", "+", "+"));
+        var frame = widths.stream().map(it -> "-".repeat(it + 2)).collect(Collectors.joining("+", "+", "+"));
         var lines = new ArrayList<String>();
         lines.add(frame);
-        lines.add(
-                line(columns.stream().map(i -> centred(headings.get(i), widths.get(i))).toList()));
+        lines.add(line(columns.stream()
+                .map(i -> centred(headings.get(i), widths.get(i)))
+                .toList()));
         lines.add(frame);
         for (var row : rows) {
-            lines.add(line(columns.stream().map(i -> atRight(row.get(i), widths.get(i))).toList()));
+            lines.add(line(columns.stream()
+                    .map(i -> atRight(row.get(i), widths.get(i)))
+                    .toList()));
         }
         lines.add(frame);
         return lines;

@@ -48,11 +48,8 @@ public record HttpTransport(Duration timeout, Optional<String> credentials, Tls 
             boolean isOwn = url.startsWith(base + "/");
             var connection = connect(isOwn ? endpoint : url);
             try {
-                var message =
-                        new SimpleHttp.Request(
-                                request.method().name(), url, request.type(), request.body());
-                var response =
-                        connection.send(message.withToken(isOwn ? authorization() : ""), limit());
+                var message = new SimpleHttp.Request(request.method().name(), url, request.type(), request.body());
+                var response = connection.send(message.withToken(isOwn ? authorization() : ""), limit());
                 var location = response.status() / 100 == 3 ? response.header("Location") : "";
                 if (!request.isRetryable()
                         || redirects == MAX_REDIRECTS

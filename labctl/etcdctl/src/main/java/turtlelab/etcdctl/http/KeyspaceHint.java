@@ -26,16 +26,17 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
      * @param isV3Unused whether v3 has never had a key
      */
     public Optional<String> ifV2Has(String key, boolean isV3Unused) {
-        var bare =
-                URLEncoder.encode(key.replaceFirst("^/+", ""), UTF_8)
-                        .replace("+", "%20")
-                        .replace("%2F", "/");
+        var bare = URLEncoder.encode(key.replaceFirst("^/+", ""), UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
         if (!bare.isEmpty() && readV2(bare).isPresent()) {
             return Optional.of(hint("v3 has no key \"%s\", but v2 has one", key, 2, key));
         }
-        return isV3Unused && readV2("").filter(it -> !it.at("nodes").items().isEmpty()).isPresent()
-                ? Optional.of(
-                        hint("v3 has no key \"%s\" and no other, but v2 has keys", key, 2, key))
+        return isV3Unused
+                        && readV2("")
+                                .filter(it -> !it.at("nodes").items().isEmpty())
+                                .isPresent()
+                ? Optional.of(hint("v3 has no key \"%s\" and no other, but v2 has keys", key, 2, key))
                 : Optional.empty();
     }
 
@@ -56,8 +57,7 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
 
     private boolean isInV3(String key) {
         var urls = endpoints.stream().map(it -> it.replaceFirst("/$", "")).toList();
-        var config =
-                ClientConfig.of(urls, TIMEOUT).with(ClientCredentials.of(tls, Optional.empty()));
+        var config = ClientConfig.of(urls, TIMEOUT).with(ClientCredentials.of(tls, Optional.empty()));
         try {
             return new GatewayCluster(config).keys().get(key).isPresent();
         } catch (IOException | GatewayException _) {
@@ -66,8 +66,7 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
     }
 
     private static String hint(String what, String key, int api, String name) {
-        return ("hint: %1$s: ETCDCTL_API=%2$d etcdctl get %3$s%nhint:"
-                        + " for all commands: export ETCDCTL_API=%2$d")
+        return ("hint: %1$s: ETCDCTL_API=%2$d etcdctl get %3$s%nhint:" + " for all commands: export ETCDCTL_API=%2$d")
                 .formatted(what.formatted(key), api, name);
     }
 

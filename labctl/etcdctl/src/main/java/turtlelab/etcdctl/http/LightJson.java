@@ -26,9 +26,7 @@ public record LightJson(Optional<Object> value) {
     /** Parses a text; empty if it is not JSON. */
     public static Optional<LightJson> parse(String text) {
         try (var parser = new JsonFactory().createParser(text)) {
-            return parser.nextToken() == null
-                    ? Optional.empty()
-                    : Optional.of(new LightJson(read(parser)));
+            return parser.nextToken() == null ? Optional.empty() : Optional.of(new LightJson(read(parser)));
         } catch (IOException _) { // not JSON
             return Optional.empty();
         }
@@ -65,8 +63,7 @@ public record LightJson(Optional<Object> value) {
 
     /** The field of this name; nothing when there is none. */
     public LightJson at(String name) {
-        return value.orElse(null) instanceof Map<?, ?> fields
-                        && fields.get(name) instanceof LightJson field
+        return value.orElse(null) instanceof Map<?, ?> fields && fields.get(name) instanceof LightJson field
                 ? field
                 : NOTHING;
     }
@@ -102,7 +99,8 @@ public record LightJson(Optional<Object> value) {
     public Map<String, String> textsByName() {
         var texts = new LinkedHashMap<String, String>();
         if (value.orElse(null) instanceof Map<?, ?> fields) {
-            fields.keySet().forEach(name -> texts.put((String) name, at((String) name).text()));
+            fields.keySet()
+                    .forEach(name -> texts.put((String) name, at((String) name).text()));
         }
         return texts;
     }

@@ -33,8 +33,7 @@ public final class NoReplyException extends IOException {
     static NoReplyException notConnected(SocketUrl url, IOException e) {
         var why = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         return new NoReplyException(
-                TlsErrors.describe(e).orElse("dial unix " + url.file() + ": connect: " + why),
-                false);
+                TlsErrors.describe(e).orElse("dial unix " + url.file() + ": connect: " + why), false);
     }
 
     private static String dialError(URI url, IOException e) {
@@ -53,7 +52,9 @@ public final class NoReplyException extends IOException {
     }
 
     private static String address(URI url) {
-        var port = UrlAuthority.of(url).port() < 0 ? ":80" : ":" + UrlAuthority.of(url).port();
+        var port = UrlAuthority.of(url).port() < 0
+                ? ":80"
+                : ":" + UrlAuthority.of(url).port();
         try {
             var address = InetAddress.getByName(UrlAuthority.of(url).host()).getHostAddress();
             return (address.contains(":") ? "[" + address + "]" : address) + port;
@@ -64,8 +65,7 @@ public final class NoReplyException extends IOException {
 
     /** Nothing came back in time. */
     static NoReplyException timedOut(String endpoint) {
-        return new NoReplyException(
-                "client: endpoint " + endpoint + " exceeded header timeout", true);
+        return new NoReplyException("client: endpoint " + endpoint + " exceeded header timeout", true);
     }
 
     /** The connection closed before the response was complete. */

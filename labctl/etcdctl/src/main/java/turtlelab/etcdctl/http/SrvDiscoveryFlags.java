@@ -47,8 +47,7 @@ public final class SrvDiscoveryFlags {
             var srv = new SrvEndpoints(NameServerOverride.dns(), RandomGenerator.getDefault());
             var all = srv.find(domain, flags.text(NAME, ""), flags.isOn(INSECURE, true));
             var plain = all.stream().filter(url -> url.startsWith("http://")).toList();
-            return Optional.of(
-                    plain.isEmpty() || flags.has("cacert") || flags.has("ca-file") ? all : plain);
+            return Optional.of(plain.isEmpty() || flags.has("cacert") || flags.has("ca-file") ? all : plain);
         } catch (DnsLookupException e) {
             throw new CtlException(1, "Error: " + e.getMessage());
         }

@@ -34,8 +34,7 @@ public record V2HttpRequest(Method method, String path, String body, String type
     }
 
     /** Sends fields as a web form does. */
-    public static V2HttpRequest form(
-            Method method, String path, SequencedMap<String, String> fields) {
+    public static V2HttpRequest form(Method method, String path, SequencedMap<String, String> fields) {
         var body = encoded(fields);
         return new V2HttpRequest(method, path, body, "application/x-www-form-urlencoded", body);
     }

@@ -11,8 +11,7 @@ import java.io.InputStream;
  * @param index the v2 store's index in the headers
  * @param body may block indefinitely
  */
-public record V2StreamingReply(int status, long index, InputStream body)
-        implements V2Response, AutoCloseable {
+public record V2StreamingReply(int status, long index, InputStream body) implements V2Response, AutoCloseable {
 
     /** Reads the whole response. */
     public V2Reply reply() throws NoReplyException {

@@ -50,10 +50,7 @@ public record ChildCommand(List<String> command, Map<String, String> environment
             process.getInputStream().transferTo(streams.out());
             return await(process, errors);
         } catch (IOException e) {
-            throw new IOException(
-                    "exec: \"%s\": executable file not found in $PATH"
-                            .formatted(command.getFirst()),
-                    e);
+            throw new IOException("exec: \"%s\": executable file not found in $PATH".formatted(command.getFirst()), e);
         }
     }
 
@@ -82,9 +79,7 @@ public record ChildCommand(List<String> command, Map<String, String> environment
                     int status = process.waitFor();
                     errors.join();
                     return status;
-                } catch (
-                        InterruptedException
-                                _) { // the child got the signal too, and decides whether to exit
+                } catch (InterruptedException _) { // the child got the signal too, and decides whether to exit
                     isInterrupted = true;
                 }
             }

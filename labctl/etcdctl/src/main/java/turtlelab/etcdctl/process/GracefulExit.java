@@ -29,8 +29,7 @@ public final class GracefulExit {
     }
 
     /** Runs a command that stops gracefully when interrupted. */
-    public static void run(PrintStream err, Body body)
-            throws GrpcCallException, InterruptedException {
+    public static void run(PrintStream err, Body body) throws GrpcCallException, InterruptedException {
         var end = new GracefulExit();
         try (var _ = new ShutdownHook(end::interrupt)) {
             body.run();

@@ -33,7 +33,8 @@ public final class V2Program {
         try {
             var flags = new GoFlags(known).parse(args, ownArgs(command));
             V2Flags.addEnvironment(flags, context);
-            return flags.withArgs(flags.args().subList(command.size(), flags.args().size()));
+            return flags.withArgs(
+                    flags.args().subList(command.size(), flags.args().size()));
         } catch (GoFlagException e) {
             context.streams().out().println("Incorrect Usage: " + e.getMessage());
             throw new CtlException(USAGE, String.valueOf(e.getMessage()));

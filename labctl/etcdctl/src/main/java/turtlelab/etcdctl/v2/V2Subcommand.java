@@ -29,14 +29,10 @@ public enum V2Subcommand {
             "cluster-health",
             "",
             v2Invocation -> new ClusterHealthCommand(v2Invocation).run(),
-            FlagSpec.onOff("forever", "check every 10 seconds until interrupted").or('f'),
+            FlagSpec.onOff("forever", "check every 10 seconds until interrupted")
+                    .or('f'),
             FlagSpec.onOff("verbose", "print how many more members may fail")),
-    GET(
-            "get",
-            "KEY",
-            v2Invocation -> new V2KeyCommands(v2Invocation).get(),
-            Shared.SORT,
-            Shared.QUORUM),
+    GET("get", "KEY", v2Invocation -> new V2KeyCommands(v2Invocation).get(), Shared.SORT, Shared.QUORUM),
     SET(
             "set",
             "KEY [VALUE]",
@@ -50,18 +46,10 @@ public enum V2Subcommand {
             v2Invocation -> new V2KeyCommands(v2Invocation).mk(),
             FlagSpec.onOff("in-order", "create an in-order key in this directory"),
             Shared.TTL),
-    UPDATE(
-            "update",
-            "KEY [VALUE]",
-            v2Invocation -> new V2KeyCommands(v2Invocation).update(),
-            Shared.TTL),
+    UPDATE("update", "KEY [VALUE]", v2Invocation -> new V2KeyCommands(v2Invocation).update(), Shared.TTL),
     MKDIR("mkdir", "DIR", v2Invocation -> new V2KeyCommands(v2Invocation).mkdir(), Shared.TTL),
     SETDIR("setdir", "DIR", v2Invocation -> new V2KeyCommands(v2Invocation).setdir(), Shared.TTL),
-    UPDATEDIR(
-            "updatedir",
-            "DIR",
-            v2Invocation -> new V2KeyCommands(v2Invocation).updatedir(),
-            Shared.TTL),
+    UPDATEDIR("updatedir", "DIR", v2Invocation -> new V2KeyCommands(v2Invocation).updatedir(), Shared.TTL),
     RM(
             "rm",
             "KEY",
@@ -83,7 +71,8 @@ public enum V2Subcommand {
             "watch",
             "KEY",
             v2Invocation -> new V2WatchCommand(v2Invocation).run(),
-            FlagSpec.onOff("forever", "all changes until interrupted, not only one").or('f'),
+            FlagSpec.onOff("forever", "all changes until interrupted, not only one")
+                    .or('f'),
             Shared.AFTER_INDEX,
             Shared.RECURSIVE),
     EXEC_WATCH(
@@ -93,45 +82,22 @@ public enum V2Subcommand {
             Shared.AFTER_INDEX,
             Shared.RECURSIVE),
     MEMBER_LIST("member list", "", v2Invocation -> new V2MemberCommands(v2Invocation).list()),
-    MEMBER_ADD(
-            "member add",
-            "NAME PEER_URL",
-            v2Invocation -> new V2MemberCommands(v2Invocation).add()),
-    MEMBER_REMOVE(
-            "member remove", "ID", v2Invocation -> new V2MemberCommands(v2Invocation).remove()),
-    MEMBER_UPDATE(
-            "member update",
-            "ID PEER_URLS",
-            v2Invocation -> new V2MemberCommands(v2Invocation).update()),
+    MEMBER_ADD("member add", "NAME PEER_URL", v2Invocation -> new V2MemberCommands(v2Invocation).add()),
+    MEMBER_REMOVE("member remove", "ID", v2Invocation -> new V2MemberCommands(v2Invocation).remove()),
+    MEMBER_UPDATE("member update", "ID PEER_URLS", v2Invocation -> new V2MemberCommands(v2Invocation).update()),
     USER_ADD("user add", "NAME[:PASSWORD]", v2Invocation -> new V2UserCommands(v2Invocation).add()),
     USER_GET("user get", "NAME", v2Invocation -> new V2UserCommands(v2Invocation).get()),
     USER_LIST("user list", "", v2Invocation -> new V2UserCommands(v2Invocation).list()),
     USER_REMOVE("user remove", "NAME", v2Invocation -> new V2UserCommands(v2Invocation).remove()),
-    USER_GRANT(
-            "user grant",
-            "NAME",
-            v2Invocation -> new V2UserCommands(v2Invocation).grant(),
-            Shared.ROLES),
-    USER_REVOKE(
-            "user revoke",
-            "NAME",
-            v2Invocation -> new V2UserCommands(v2Invocation).revoke(),
-            Shared.ROLES),
+    USER_GRANT("user grant", "NAME", v2Invocation -> new V2UserCommands(v2Invocation).grant(), Shared.ROLES),
+    USER_REVOKE("user revoke", "NAME", v2Invocation -> new V2UserCommands(v2Invocation).revoke(), Shared.ROLES),
     USER_PASSWD("user passwd", "NAME", v2Invocation -> new V2UserCommands(v2Invocation).passwd()),
     ROLE_ADD("role add", "NAME", v2Invocation -> new V2RoleCommands(v2Invocation).add()),
     ROLE_GET("role get", "NAME", v2Invocation -> new V2RoleCommands(v2Invocation).get()),
     ROLE_LIST("role list", "", v2Invocation -> new V2RoleCommands(v2Invocation).list()),
     ROLE_REMOVE("role remove", "NAME", v2Invocation -> new V2RoleCommands(v2Invocation).remove()),
-    ROLE_GRANT(
-            "role grant",
-            "NAME",
-            v2Invocation -> new V2RoleCommands(v2Invocation).grant(),
-            Shared.permissions()),
-    ROLE_REVOKE(
-            "role revoke",
-            "NAME",
-            v2Invocation -> new V2RoleCommands(v2Invocation).revoke(),
-            Shared.permissions()),
+    ROLE_GRANT("role grant", "NAME", v2Invocation -> new V2RoleCommands(v2Invocation).grant(), Shared.permissions()),
+    ROLE_REVOKE("role revoke", "NAME", v2Invocation -> new V2RoleCommands(v2Invocation).revoke(), Shared.permissions()),
     AUTH_ENABLE("auth enable", "", v2Invocation -> new V2AuthCommands(v2Invocation).enable()),
     AUTH_DISABLE("auth disable", "", v2Invocation -> new V2AuthCommands(v2Invocation).disable());
 
@@ -186,14 +152,17 @@ public enum V2Subcommand {
 
     /** Returns the subcommands of a group, such as {@code member}. */
     public static List<V2Subcommand> group(String word) {
-        return List.of(values()).stream().filter(it -> it.words.startsWith(word + " ")).toList();
+        return List.of(values()).stream()
+                .filter(it -> it.words.startsWith(word + " "))
+                .toList();
     }
 
     /** Flags of several commands. */
     private static final class Shared {
         static final FlagSpec TTL = FlagSpec.number("ttl", "seconds to live");
         static final FlagSpec SORT = FlagSpec.onOff("sort", "sort by key");
-        static final FlagSpec QUORUM = FlagSpec.onOff("quorum", "require a quorum read").or('q');
+        static final FlagSpec QUORUM =
+                FlagSpec.onOff("quorum", "require a quorum read").or('q');
         static final FlagSpec RECURSIVE =
                 FlagSpec.onOff("recursive", "include all child keys").or('r');
         static final FlagSpec AFTER_INDEX =

@@ -13,10 +13,8 @@ import turtlelab.etcdctl.flag.HexId;
 final class CompareLine {
 
     private static final Pattern LINE =
-            Pattern.compile(
-                    "\\s*\"((?:[^\"\\\\]|\\\\.)*)\"\\)\\s*(\\S+)\\s*\"((?:[^\"\\\\]|\\\\.)*)\".*");
-    private static final Pattern START =
-            Pattern.compile("\\s*\"((?:[^\"\\\\]|\\\\.)*)\"\\)\\s*(\\S*).*");
+            Pattern.compile("\\s*\"((?:[^\"\\\\]|\\\\.)*)\"\\)\\s*(\\S+)\\s*\"((?:[^\"\\\\]|\\\\.)*)\".*");
+    private static final Pattern START = Pattern.compile("\\s*\"((?:[^\"\\\\]|\\\\.)*)\"\\)\\s*(\\S*).*");
 
     private CompareLine() {}
 
@@ -30,15 +28,13 @@ final class CompareLine {
         if (!parts.matches()) {
             throw malformed(line + "; got " + understood(target, line.substring(bracket + 1)));
         }
-        var compare =
-                Compare.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(InputLines.unquote(parts.group(1))))
-                        .setResult(result(parts.group(2), line));
+        var compare = Compare.newBuilder()
+                .setKey(ByteString.copyFromUtf8(InputLines.unquote(parts.group(1))))
+                .setResult(result(parts.group(2), line));
         try {
             setTarget(compare, target, InputLines.unquote(parts.group(3)), line);
         } catch (NumberFormatException | GoFlagException _) {
-            throw new CtlException(
-                    TxnScript.BAD_LINE, "Error: invalid txn compare request: " + line);
+            throw new CtlException(TxnScript.BAD_LINE, "Error: invalid txn compare request: " + line);
         }
         return compare.build();
     }
@@ -60,18 +56,12 @@ final class CompareLine {
         };
     }
 
-    private static void setTarget(
-            Compare.Builder compare, String target, String value, String line) {
+    private static void setTarget(Compare.Builder compare, String target, String value, String line) {
         switch (target) {
-            case "ver", "version" ->
-                    compare.setTarget(CompareTarget.VERSION).setVersion(Long.parseLong(value));
-            case "c", "create" ->
-                    compare.setTarget(CompareTarget.CREATE)
-                            .setCreateRevision(Long.parseLong(value));
-            case "m", "mod" ->
-                    compare.setTarget(CompareTarget.MOD).setModRevision(Long.parseLong(value));
-            case "val", "value" ->
-                    compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFromUtf8(value));
+            case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(Long.parseLong(value));
+            case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(Long.parseLong(value));
+            case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(Long.parseLong(value));
+            case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFromUtf8(value));
             case "lease" -> compare.setTarget(CompareTarget.LEASE).setLease(HexId.signed(value));
             default -> throw malformed(line + " (unknown target " + target + ")");
         }

@@ -83,20 +83,14 @@ public final class CtlErrors {
     }
 
     private static String leaderless(GrpcCluster failed) {
-        try (var cluster =
-                new GrpcCluster(
-                        EndpointResolver.fixed(failed.endpoints()),
-                        GrpcTimeouts.of(PROBE_TIMEOUT, PROBE_TIMEOUT),
-                        failed.access())) {
-            long leader =
-                    cluster.read(
-                            channel ->
-                                    MaintenanceGrpc.newBlockingStub(channel)
-                                            .status(StatusRequest.getDefaultInstance())
-                                            .getLeader());
-            return leader == 0
-                    ? "\nthis member has no leader: a majority must run, and reach it"
-                    : "";
+        try (var cluster = new GrpcCluster(
+                EndpointResolver.fixed(failed.endpoints()),
+                GrpcTimeouts.of(PROBE_TIMEOUT, PROBE_TIMEOUT),
+                failed.access())) {
+            long leader = cluster.read(channel -> MaintenanceGrpc.newBlockingStub(channel)
+                    .status(StatusRequest.getDefaultInstance())
+                    .getLeader());
+            return leader == 0 ? "\nthis member has no leader: a majority must run, and reach it" : "";
         } catch (GrpcCallException e) {
             return "\n"
                     + e.endpoint()

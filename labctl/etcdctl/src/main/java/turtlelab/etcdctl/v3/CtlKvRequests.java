@@ -25,8 +25,7 @@ final class CtlKvRequests {
     static RangeRequest get(ParsedFlags flags) {
         var args = flags.args();
         if (args.isEmpty()) {
-            throw CtlErrors.badArguments(
-                    "get command needs one argument as key and an optional argument as range_end");
+            throw CtlErrors.badArguments("get command needs one argument as key and an optional argument as range_end");
         }
         var range = range(flags);
         if (flags.isOn("keys-only") && flags.isOn("count-only")) {
@@ -87,15 +86,13 @@ final class CtlKvRequests {
 
     private static CtlException notBoth(String one, String other) {
         return CtlErrors.badArguments(
-                "`--%s` and `--%s` cannot be set at the same time, choose one"
-                        .formatted(one, other));
+                "`--%s` and `--%s` cannot be set at the same time, choose one".formatted(one, other));
     }
 
     static DeleteRangeRequest delete(ParsedFlags flags) {
         var args = flags.args();
         if (args.isEmpty() || args.size() > 2) {
-            throw CtlErrors.badArguments(
-                    "del command needs one argument as key and an optional argument as range_end");
+            throw CtlErrors.badArguments("del command needs one argument as key and an optional argument as range_end");
         }
         var range = range(flags);
         return DeleteRangeRequest.newBuilder()
@@ -114,8 +111,7 @@ final class CtlKvRequests {
         boolean hasEnd = flags.args().size() > 1;
         if (hasEnd && (isPrefix || isFrom)) {
             throw CtlErrors.badArguments(
-                    "too many arguments, only accept one argument when"
-                            + " `--prefix` or `--from-key` is set");
+                    "too many arguments, only accept one argument when" + " `--prefix` or `--from-key` is set");
         }
         var key = ByteString.copyFromUtf8(flags.args().getFirst());
         if (isFrom) return CtlKeyRange.from(key);
@@ -136,8 +132,7 @@ final class CtlKvRequests {
             throw needsArguments();
         }
         if (keepsValue && args.size() > 1) {
-            throw CtlErrors.badArguments(
-                    "put command needs only 1 argument when 'ignore-value' is set");
+            throw CtlErrors.badArguments("put command needs only 1 argument when 'ignore-value' is set");
         }
         return PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(args.getFirst()))
@@ -165,16 +160,14 @@ final class CtlKvRequests {
     }
 
     private static CtlException needsArguments() {
-        return CtlErrors.badArguments(
-                "put command needs 1 argument and input from stdin or 2 arguments");
+        return CtlErrors.badArguments("put command needs 1 argument and input from stdin or 2 arguments");
     }
 
     private static long lease(String text) {
         try {
             return HexId.signed(text);
         } catch (GoFlagException e) {
-            throw CtlErrors.badArguments(
-                    "bad lease ID (%s), expecting ID in Hex".formatted(e.getMessage()));
+            throw CtlErrors.badArguments("bad lease ID (%s), expecting ID in Hex".formatted(e.getMessage()));
         }
     }
 }

@@ -37,7 +37,8 @@ final class EndpointCommands {
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
 
     /** A serializable read, which needs no quorum. */
-    private static final RangeRequest WARM_UP = PROBE.toBuilder().setSerializable(true).build();
+    private static final RangeRequest WARM_UP =
+            PROBE.toBuilder().setSerializable(true).build();
 
     private final Function<List<String>, GrpcCluster> opener;
     private final GrpcCluster cluster;
@@ -77,9 +78,7 @@ final class EndpointCommands {
         try (var one = opener.apply(List.of(endpoint))) {
             var first = health(endpoint, one, WARM_UP);
             var second = first.isHealthy() ? health(endpoint, one, PROBE) : first;
-            return second.isHealthy()
-                    ? new EndpointHealth(endpoint, second.length(), alarmError(one))
-                    : second;
+            return second.isHealthy() ? new EndpointHealth(endpoint, second.length(), alarmError(one)) : second;
         }
     }
 
@@ -98,21 +97,16 @@ final class EndpointCommands {
     /** Empty without alarms, and for a user who may not list them. */
     private static String alarmError(GrpcCluster one) {
         try {
-            var alarms =
-                    one.read(
-                                    channel ->
-                                            MaintenanceGrpc.newBlockingStub(channel)
-                                                    .alarm(AlarmRequest.getDefaultInstance()))
-                            .getAlarmsList();
+            var alarms = one.read(channel ->
+                            MaintenanceGrpc.newBlockingStub(channel).alarm(AlarmRequest.getDefaultInstance()))
+                    .getAlarmsList();
             return alarms.isEmpty()
                     ? ""
                     : alarms.stream()
                             .map(it -> it.getAlarm() + " ")
                             .collect(Collectors.joining("", "Active Alarm(s): ", ""));
         } catch (GrpcCallException e) {
-            return e.status().getCode() == Status.Code.PERMISSION_DENIED
-                    ? ""
-                    : "Unable to fetch the alarm list";
+            return e.status().getCode() == Status.Code.PERMISSION_DENIED ? "" : "Unable to fetch the alarm list";
         }
     }
 
@@ -123,10 +117,8 @@ final class EndpointCommands {
             try {
                 found.add(new EndpointStatus(endpoint, status(endpoint)));
             } catch (GrpcCallException e) {
-                err.println(
-                        "Failed to get the status of endpoint %s (%s)%s"
-                                .formatted(
-                                        endpoint, CtlErrors.text(e), CtlErrors.cause(e, cluster)));
+                err.println("Failed to get the status of endpoint %s (%s)%s"
+                        .formatted(endpoint, CtlErrors.text(e), CtlErrors.cause(e, cluster)));
             }
         }
         display.status(found);
@@ -173,18 +165,14 @@ final class EndpointCommands {
             var status = status(endpoint);
             if (new EndpointStatus(endpoint, status).isLeader()) {
                 var request = MoveLeaderRequest.newBuilder().setTargetID(target).build();
-                var response =
-                        cluster.callEndpoint(
-                                endpoint,
-                                channel ->
-                                        MaintenanceGrpc.newBlockingStub(channel)
-                                                .moveLeader(request));
+                var response = cluster.callEndpoint(
+                        endpoint,
+                        channel -> MaintenanceGrpc.newBlockingStub(channel).moveLeader(request));
                 display.moveLeader(status.getLeader(), target, response);
                 return;
             }
         }
-        throw CtlErrors.badArguments(
-                "no leader endpoint given at [" + String.join(" ", cluster.endpoints()) + "]");
+        throw CtlErrors.badArguments("no leader endpoint given at [" + String.join(" ", cluster.endpoints()) + "]");
     }
 
     private static long target(String arg) {

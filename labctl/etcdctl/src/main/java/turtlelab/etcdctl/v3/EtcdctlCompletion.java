@@ -11,8 +11,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 /** Scripts that let a shell complete the v3 commands of etcdctl and their flags. */
 final class EtcdctlCompletion {
 
-    private static final String BASH =
-            """
+    private static final String BASH = """
             # bash completion for etcdctl; load it with: source <(etcdctl completion bash)
             _etcdctl() {
                 local i command='' words=''
@@ -32,15 +31,13 @@ final class EtcdctlCompletion {
             complete -o default -F _etcdctl etcdctl
             """;
 
-    private static final String ZSH =
-            """
+    private static final String ZSH = """
             #compdef etcdctl
             # zsh completion for etcdctl; load it with: source <(etcdctl completion zsh)
             autoload -U +X bashcompinit && bashcompinit
             """;
 
-    private static final String POWERSHELL =
-            """
+    private static final String POWERSHELL = """
             # PowerShell completion for etcdctl
             Register-ArgumentCompleter -Native -CommandName etcdctl -ScriptBlock {
                 param($word, $line, $at)
@@ -60,11 +57,10 @@ final class EtcdctlCompletion {
     }
 
     private static String bash() {
-        var cases =
-                Stream.concat(
-                                commands().map(it -> branch(it.words() + "*", names(it.flags()))),
-                                groups().map(it -> branch(it, second(it))))
-                        .collect(Collectors.joining("\n"));
+        var cases = Stream.concat(
+                        commands().map(it -> branch(it.words() + "*", names(it.flags()))),
+                        groups().map(it -> branch(it, second(it))))
+                .collect(Collectors.joining("\n"));
         return BASH.replace("@CASES@", cases)
                 .replace("@FIRST@", first())
                 .replace("@GLOBAL@", names(V3Flags.GLOBAL))
@@ -81,13 +77,8 @@ final class EtcdctlCompletion {
         rejectArgs("fish", flags);
         var first = "complete -c etcdctl -n __fish_use_subcommand -a '" + first() + "'";
         var second = groups().map(it -> FISH + it + "' -a '" + second(it) + "'");
-        var own =
-                commands()
-                        .flatMap(
-                                command ->
-                                        command.flags().stream().map(flag -> fish(command, flag)));
-        var global =
-                V3Flags.GLOBAL.stream().map(it -> "complete -c etcdctl -l %s".formatted(it.name()));
+        var own = commands().flatMap(command -> command.flags().stream().map(flag -> fish(command, flag)));
+        var global = V3Flags.GLOBAL.stream().map(it -> "complete -c etcdctl -l %s".formatted(it.name()));
         return Stream.of(Stream.of("# fish completion for etcdctl", first), second, own, global)
                 .flatMap(it -> it)
                 .collect(Collectors.joining("\n", "", "\n"));
@@ -100,20 +91,18 @@ final class EtcdctlCompletion {
 
     static String forPowershell(ParsedFlags flags) {
         rejectArgs("powershell", flags);
-        var words =
-                Stream.concat(
-                                Stream.of(first().split(" ", -1)),
-                                groups().flatMap(it -> Stream.of(second(it).split(" ", -1))))
-                        .distinct()
-                        .collect(Collectors.joining("', '"));
+        var words = Stream.concat(
+                        Stream.of(first().split(" ", -1)),
+                        groups().flatMap(it -> Stream.of(second(it).split(" ", -1))))
+                .distinct()
+                .collect(Collectors.joining("', '"));
         return POWERSHELL.replace("@WORDS@", words);
     }
 
     private static void rejectArgs(String shell, ParsedFlags flags) {
         if (!flags.args().isEmpty()) {
-            throw new GoFlagException(
-                    "unknown command \"%s\" for \"etcdctl completion %s\""
-                            .formatted(flags.args().getFirst(), shell));
+            throw new GoFlagException("unknown command \"%s\" for \"etcdctl completion %s\""
+                    .formatted(flags.args().getFirst(), shell));
         }
     }
 
@@ -127,10 +116,7 @@ final class EtcdctlCompletion {
     }
 
     private static String first() {
-        return commands()
-                .map(it -> it.words().split(" ", -1)[0])
-                .distinct()
-                .collect(Collectors.joining(" "));
+        return commands().map(it -> it.words().split(" ", -1)[0]).distinct().collect(Collectors.joining(" "));
     }
 
     /** Returns the commands that have subcommands. */
@@ -157,11 +143,9 @@ final class EtcdctlCompletion {
     private static String valued() {
         return Stream.concat(V3Flags.GLOBAL.stream(), commands().flatMap(it -> it.flags().stream()))
                 .filter(FlagSpec::takesAValue)
-                .flatMap(
-                        it ->
-                                it.letter() == FlagSpec.NO_LETTER
-                                        ? Stream.of("--" + it.name())
-                                        : Stream.of("--" + it.name(), "-" + it.letter()))
+                .flatMap(it -> it.letter() == FlagSpec.NO_LETTER
+                        ? Stream.of("--" + it.name())
+                        : Stream.of("--" + it.name(), "-" + it.letter()))
                 .distinct()
                 .collect(Collectors.joining(" | "));
     }

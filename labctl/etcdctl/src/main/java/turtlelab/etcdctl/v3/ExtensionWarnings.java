@@ -7,18 +7,11 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 
 /** The warnings for commands and flags that work here, but fail with etcdctl 3.5. */
 final class ExtensionWarnings {
-    private static final Map<V3Subcommand, List<String>> FLAGS =
-            Map.of(
-                    V3Subcommand.GET,
-                            List.of(
-                                    "min-create-rev",
-                                    "max-create-rev",
-                                    "min-mod-rev",
-                                    "max-mod-rev",
-                                    "stream"),
-                    V3Subcommand.WATCH, List.of("from-key"),
-                    V3Subcommand.MEMBER_LIST, List.of("consistency"),
-                    V3Subcommand.MAKE_MIRROR, List.of("rev", "max-txn-ops"));
+    private static final Map<V3Subcommand, List<String>> FLAGS = Map.of(
+            V3Subcommand.GET, List.of("min-create-rev", "max-create-rev", "min-mod-rev", "max-mod-rev", "stream"),
+            V3Subcommand.WATCH, List.of("from-key"),
+            V3Subcommand.MEMBER_LIST, List.of("consistency"),
+            V3Subcommand.MAKE_MIRROR, List.of("rev", "max-txn-ops"));
 
     private ExtensionWarnings() {}
 

@@ -17,8 +17,7 @@ import turtlelab.etcdctl.flag.CtlException;
 /** A reader and tokenizer for the lines of an interactive command. */
 public final class InputLines {
 
-    private static final Pattern WORD =
-            Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|[^'\"\\s]\\S*[^'\"\\s]?");
+    private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|[^'\"\\s]\\S*[^'\"\\s]?");
 
     private InputLines() {}
 
@@ -63,7 +62,6 @@ public final class InputLines {
 
     private static CtlException notUtf8() {
         return new CtlException(
-                TxnScript.BAD_LINE,
-                "Error: a line is not UTF-8: pass such a value to `put` on standard input");
+                TxnScript.BAD_LINE, "Error: a line is not UTF-8: pass such a value to `put` on standard input");
     }
 }

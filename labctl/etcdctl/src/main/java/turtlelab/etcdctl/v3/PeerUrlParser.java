@@ -22,8 +22,7 @@ final class PeerUrlParser {
 
     private static void check(String url) {
         if (url.matches("[^a-zA-Z/][^/]*:.*")) {
-            throw invalid(
-                    "parse \"%s\": first path segment in URL cannot contain colon".formatted(url));
+            throw invalid("parse \"%s\": first path segment in URL cannot contain colon".formatted(url));
         }
         var scheme = SCHEME.matcher(url);
         if (!scheme.matches() || !scheme.group(1).matches("https?|unixs?")) {

@@ -33,8 +33,7 @@ final class TxnScript {
         var txn = TxnRequest.newBuilder();
         prompt("compares:");
         txn.addAllCompare(compares());
-        if (txn.getCompareList().stream()
-                .anyMatch(it -> it.getTarget() == Compare.CompareTarget.LEASE)) {
+        if (txn.getCompareList().stream().anyMatch(it -> it.getTarget() == Compare.CompareTarget.LEASE)) {
             streams.err().println(ExtensionWarnings.format("lease(KEY)"));
         }
         prompt("success requests (get, put, del):");
@@ -93,7 +92,9 @@ final class TxnScript {
     /** The rest of stdin belongs to the script, so it cannot supply the value. */
     private static RequestOp put(ParsedFlags flags) {
         var nothing = InputStream.nullInputStream();
-        return RequestOp.newBuilder().setRequestPut(CtlKvRequests.put(flags, nothing)).build();
+        return RequestOp.newBuilder()
+                .setRequestPut(CtlKvRequests.put(flags, nothing))
+                .build();
     }
 
     private static RequestOp get(ParsedFlags flags) {
@@ -101,7 +102,9 @@ final class TxnScript {
     }
 
     private static RequestOp delete(ParsedFlags flags) {
-        return RequestOp.newBuilder().setRequestDeleteRange(CtlKvRequests.delete(flags)).build();
+        return RequestOp.newBuilder()
+                .setRequestDeleteRange(CtlKvRequests.delete(flags))
+                .build();
     }
 
     private static ParsedFlags flags(V3Subcommand command, List<String> operands) {

@@ -19,12 +19,10 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.http.SrvDiscoveryFlags;
 
 /** A client factory with the endpoints and timeouts of a command line. */
-record V3Connections(
-        EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials)
+record V3Connections(EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials)
         implements GrpcClusterFactory {
 
-    private static final GrpcTimeouts DEFAULTS =
-            GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(5));
+    private static final GrpcTimeouts DEFAULTS = GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(5));
     private static final Pattern SCHEME = Pattern.compile("(?i)^https?://");
     private static final int BAD_CONNECTION = 2;
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
@@ -35,16 +33,14 @@ record V3Connections(
      * @throws CtlException if an endpoint is invalid
      */
     static V3Connections of(ParsedFlags flags) {
-        var endpoints =
-                SrvDiscoveryFlags.endpoints(flags)
-                        .or(() -> flags.text(GlobalFlags.ENDPOINTS).map(V3Connections::listed))
-                        .orElse(List.of("127.0.0.1:2379"));
-        var timeouts =
-                new GrpcTimeouts(
-                        flags.duration(V3Flags.DIAL_TIMEOUT, DEFAULTS.dial()),
-                        flags.duration(V3Flags.COMMAND_TIMEOUT, DEFAULTS.call()),
-                        flags.duration(V3Flags.KEEPALIVE_TIME, DEFAULTS.keepalive()),
-                        flags.duration(V3Flags.KEEPALIVE_TIMEOUT, DEFAULTS.keepaliveTimeout()));
+        var endpoints = SrvDiscoveryFlags.endpoints(flags)
+                .or(() -> flags.text(GlobalFlags.ENDPOINTS).map(V3Connections::listed))
+                .orElse(List.of("127.0.0.1:2379"));
+        var timeouts = new GrpcTimeouts(
+                flags.duration(V3Flags.DIAL_TIMEOUT, DEFAULTS.dial()),
+                flags.duration(V3Flags.COMMAND_TIMEOUT, DEFAULTS.call()),
+                flags.duration(V3Flags.KEEPALIVE_TIME, DEFAULTS.keepalive()),
+                flags.duration(V3Flags.KEEPALIVE_TIMEOUT, DEFAULTS.keepaliveTimeout()));
         var resolver = new EndpointResolver(endpoints, () -> resolveAgain(flags, endpoints));
         return new V3Connections(resolver, timeouts, ClientCredentials.NONE).checked();
     }
@@ -57,15 +53,11 @@ record V3Connections(
         var endpoints = new ArrayList<String>();
         for (var item : text.split(",", -1)) {
             var endpoint = item.strip().replaceFirst("^\"(.*)\"$", "$1");
-            endpoint =
-                    SCHEME.matcher(endpoint)
-                            .replaceFirst(it -> it.group().toLowerCase(Locale.ROOT));
+            endpoint = SCHEME.matcher(endpoint).replaceFirst(it -> it.group().toLowerCase(Locale.ROOT));
             endpoint = endpoint.replaceFirst("^(https?://[^/]+)/.+$", "$1");
             if (!endpoint.isEmpty()) {
-                endpoints.add(
-                        endpoint.replaceFirst(
-                                "^(?<scheme>https?://|)(?=:\\d)",
-                                "${scheme}127.0.0.1")); // no host is this one
+                endpoints.add(endpoint.replaceFirst(
+                        "^(?<scheme>https?://|)(?=:\\d)", "${scheme}127.0.0.1")); // no host is this one
             }
         }
         return endpoints.isEmpty() ? List.of(text) : endpoints;
@@ -95,15 +87,13 @@ record V3Connections(
                 cluster.read(new LoginInterceptor(credentials.login().get())::renew);
             }
         } catch (GrpcCallException e) {
-            throw new CtlException(
-                    BAD_CONNECTION, "Error: " + CtlErrors.text(e) + CtlErrors.cause(e, cluster));
+            throw new CtlException(BAD_CONNECTION, "Error: " + CtlErrors.text(e) + CtlErrors.cause(e, cluster));
         }
     }
 
     /** Returns a factory with the same timeouts for another cluster. */
     V3Connections to(String endpoint) {
-        return new V3Connections(EndpointResolver.fixed(List.of(endpoint)), timeouts, credentials)
-                .checked();
+        return new V3Connections(EndpointResolver.fixed(List.of(endpoint)), timeouts, credentials).checked();
     }
 
     private V3Connections checked() {
@@ -112,8 +102,7 @@ record V3Connections(
                     && !endpoint.matches("(https?://)?(\\[[^]]+]|[^:/\\s]+):\\d{1,5}/?")) {
                 throw new CtlException(
                         CtlErrors.FAILED,
-                        "Error: context deadline exceeded\nendpoint \"%s\" is not host:port"
-                                .formatted(endpoint));
+                        "Error: context deadline exceeded\nendpoint \"%s\" is not host:port".formatted(endpoint));
             }
         }
         return this;

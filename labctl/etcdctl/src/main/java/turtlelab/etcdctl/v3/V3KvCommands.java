@@ -32,19 +32,14 @@ final class V3KvCommands {
 
     RangeResponse get(ParsedFlags flags, Display display) throws GrpcCallException {
         var request = CtlKvRequests.get(flags);
-        var response =
-                cluster.read(
-                        it ->
-                                flags.isOn("stream")
-                                        ? readInParts(it, request)
-                                        : KVGrpc.newBlockingStub(it).range(request));
+        var response = cluster.read(it -> flags.isOn("stream")
+                ? readInParts(it, request)
+                : KVGrpc.newBlockingStub(it).range(request));
         if (flags.isOn("count-only") && !(display instanceof FieldsDisplay)) {
             throw CtlErrors.badArguments("--count-only is only for `--write-out=fields`");
         }
         if (flags.isOn("print-value-only") && !(display instanceof SimpleDisplay)) {
-            throw new CtlException(
-                    CtlErrors.BAD_ARGUMENTS,
-                    "Error: print-value-only is only for `--write-out=simple`");
+            throw new CtlException(CtlErrors.BAD_ARGUMENTS, "Error: print-value-only is only for `--write-out=simple`");
         }
         display.get(response);
         return response;
@@ -60,8 +55,7 @@ final class V3KvCommands {
 
     void delete(ParsedFlags flags, Display display) throws GrpcCallException {
         var request = CtlKvRequests.delete(flags);
-        display.delete(
-                cluster.write(channel -> KVGrpc.newBlockingStub(channel).deleteRange(request)));
+        display.delete(cluster.write(channel -> KVGrpc.newBlockingStub(channel).deleteRange(request)));
     }
 
     void txn(ParsedFlags flags, Display display) throws GrpcCallException {

@@ -50,13 +50,13 @@ final class V3MemberCommands {
         if (!consistency.matches("[ls]")) {
             throw CtlErrors.badArguments("unknown consistency flag " + GoText.quoted(consistency));
         }
-        var request =
-                MemberListRequest.newBuilder().setLinearizable(consistency.equals("l")).build();
+        var request = MemberListRequest.newBuilder()
+                .setLinearizable(consistency.equals("l"))
+                .build();
         display.memberList(cluster.read(channel -> stub(channel).memberList(request)));
     }
 
-    void add(ParsedFlags flags, MemberAddGuard guard)
-            throws GrpcCallException, InterruptedException {
+    void add(ParsedFlags flags, MemberAddGuard guard) throws GrpcCallException, InterruptedException {
         var args = flags.args();
         if (args.isEmpty()) {
             throw CtlErrors.badArguments("member name not provided");
@@ -64,11 +64,10 @@ final class V3MemberCommands {
         if (args.size() > 1) {
             throw CtlErrors.badArguments("too many arguments" + hint(args.subList(1, args.size())));
         }
-        var request =
-                MemberAddRequest.newBuilder()
-                        .addAllPeerURLs(peerUrls(flags))
-                        .setIsLearner(flags.isOn("learner"))
-                        .build();
+        var request = MemberAddRequest.newBuilder()
+                .addAllPeerURLs(peerUrls(flags))
+                .setIsLearner(flags.isOn("learner"))
+                .build();
         enforce(guard.beforeAdding(cluster.endpoints(), request.getIsLearner()));
         var response = cluster.write(channel -> stub(channel).memberAdd(request));
         display.memberAdd(response);
@@ -78,11 +77,9 @@ final class V3MemberCommands {
     }
 
     private void enforce(MemberAddGuard.Decision decision) {
-        decision.refusal()
-                .ifPresent(
-                        it -> {
-                            throw new CtlException(REFUSED, "Error: " + it);
-                        });
+        decision.refusal().ifPresent(it -> {
+            throw new CtlException(REFUSED, "Error: " + it);
+        });
         decision.warning().ifPresent(streams.err()::println);
     }
 
@@ -104,13 +101,9 @@ final class V3MemberCommands {
     /** What the new member needs to start, ready for a file or for {@code eval}. */
     private void writeBlock(String name, MemberAddRequest request, MemberAddResponse response) {
         long id = response.getMember().getID();
-        var all =
-                response.getMembersList().stream()
-                        .flatMap(
-                                it ->
-                                        it.getPeerURLsList().stream()
-                                                .map(url -> naming(it, name, id) + "=" + url))
-                        .collect(Collectors.joining(","));
+        var all = response.getMembersList().stream()
+                .flatMap(it -> it.getPeerURLsList().stream().map(url -> naming(it, name, id) + "=" + url))
+                .collect(Collectors.joining(","));
         var own = String.join(",", request.getPeerURLsList());
         var out = streams.out();
         out.println();
@@ -134,8 +127,10 @@ final class V3MemberCommands {
 
     void update(ParsedFlags flags) throws GrpcCallException {
         long id = id(flags);
-        var request =
-                MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls(flags)).build();
+        var request = MemberUpdateRequest.newBuilder()
+                .setID(id)
+                .addAllPeerURLs(peerUrls(flags))
+                .build();
         display.memberUpdate(id, cluster.write(channel -> stub(channel).memberUpdate(request)));
     }
 
@@ -152,8 +147,7 @@ final class V3MemberCommands {
         try {
             return HexId.unsigned(flags.args().getFirst());
         } catch (GoFlagException e) {
-            throw CtlErrors.badArguments(
-                    "bad member ID arg (%s), expecting ID in Hex".formatted(e.getMessage()));
+            throw CtlErrors.badArguments("bad member ID arg (%s), expecting ID in Hex".formatted(e.getMessage()));
         }
     }
 }

@@ -82,9 +82,7 @@ public final class V3Program {
         if (runOffline(command, flags)) {
             return;
         }
-        var connections =
-                V3Connections.of(flags)
-                        .with(new AccessFlags(flags).access(new PasswordPrompt(streams)));
+        var connections = V3Connections.of(flags).with(new AccessFlags(flags).access(new PasswordPrompt(streams)));
         try (var cluster = connections.withTimeout()) {
             connections.logIn(cluster);
             try {
@@ -122,34 +120,29 @@ public final class V3Program {
     }
 
     /** Commands that make their own connections, and last until they are interrupted. */
-    private void runLongLived(
-            V3Subcommand command, ParsedFlags flags, List<String> rest, V3Connections connections)
+    private void runLongLived(V3Subcommand command, ParsedFlags flags, List<String> rest, V3Connections connections)
             throws GrpcCallException, InterruptedException {
         var display = display(flags);
         switch (command) {
-            case WATCH ->
-                    new V3WatchCommand(connections, display, streams, time)
-                            .run(flags, rest, environment);
+            case WATCH -> new V3WatchCommand(connections, display, streams, time).run(flags, rest, environment);
             case LOCK -> new LockCommand(connections, streams, time).run(flags, display);
             case ELECT -> new ElectCommand(connections, display, time).run(flags, streams.err());
             case MAKE_MIRROR -> mirror(flags, connections);
             case CHECK_PERF -> new CheckCommands(connections, streams, time).perf(flags);
             case CHECK_DATASCALE ->
-                    new CheckCommands(connections, streams, time)
-                            .datascale(flags, connections.endpoints().getFirst());
+                new CheckCommands(connections, streams, time)
+                        .datascale(flags, connections.endpoints().getFirst());
             default -> throw new IllegalArgumentException(command.words());
         }
     }
 
-    private void run(
-            V3Subcommand command, ParsedFlags flags, V3Connections connections, GrpcCluster cluster)
+    private void run(V3Subcommand command, ParsedFlags flags, V3Connections connections, GrpcCluster cluster)
             throws GrpcCallException, InterruptedException {
         var display = display(flags);
         var keys = new V3KvCommands(cluster, streams);
         var members = new V3MemberCommands(cluster, display, streams);
         var leases = new V3LeaseCommands(cluster, display, time);
-        var endpoints =
-                new EndpointCommands(connections::withTimeout, cluster, display, time, route);
+        var endpoints = new EndpointCommands(connections::withTimeout, cluster, display, time, route);
         var maintenance = new MaintenanceCommands(cluster, display, streams);
 
         switch (command) {
@@ -184,15 +177,12 @@ public final class V3Program {
         }
     }
 
-    private void mirror(ParsedFlags flags, V3Connections source)
-            throws GrpcCallException, InterruptedException {
-        var destination =
-                source.with(new AccessFlags(flags).toDestination(new PasswordPrompt(streams)));
+    private void mirror(ParsedFlags flags, V3Connections source) throws GrpcCallException, InterruptedException {
+        var destination = source.with(new AccessFlags(flags).toDestination(new PasswordPrompt(streams)));
         new MirrorCommand(source, destination::to, streams.out(), time).run(flags);
     }
 
-    private static void defragment(
-            ParsedFlags flags, MaintenanceCommands maintenance, EndpointCommands endpoints) {
+    private static void defragment(ParsedFlags flags, MaintenanceCommands maintenance, EndpointCommands endpoints) {
         if (flags.has("data-dir")) {
             throw new CtlException(
                     CtlErrors.FAILED,
@@ -203,22 +193,21 @@ public final class V3Program {
     }
 
     /** No timeout, since the state may be large. */
-    private static void save(
-            ParsedFlags flags, V3Connections connections, SnapshotCommands snapshots)
+    private static void save(ParsedFlags flags, V3Connections connections, SnapshotCommands snapshots)
             throws GrpcCallException {
         try (var cluster = connections.withoutTimeout()) {
             snapshots.save(flags, cluster);
         }
     }
 
-    private void get(ParsedFlags flags, V3KvCommands keys, GrpcCluster cluster)
-            throws GrpcCallException {
+    private void get(ParsedFlags flags, V3KvCommands keys, GrpcCluster cluster) throws GrpcCallException {
         var response = keys.get(flags, display(flags));
-        boolean isPlain =
-                flags.args().size() == 1 && !flags.isOn("from-key") && !flags.isOn("prefix");
+        boolean isPlain = flags.args().size() == 1 && !flags.isOn("from-key") && !flags.isOn("prefix");
         if (response.getCount() == 0 && isPlain && !environment.containsKey("ETCDCTL_API")) {
             new KeyspaceHint(
-                            cluster.endpoints().stream().map(cluster.access()::url).toList(),
+                            cluster.endpoints().stream()
+                                    .map(cluster.access()::url)
+                                    .toList(),
                             cluster.access().tls())
                     .ifV2Has(flags.args().getFirst(), response.getHeader().getRevision() == 1)
                     .ifPresent(streams.err()::println);
@@ -234,27 +223,23 @@ public final class V3Program {
 
     private Display display(ParsedFlags flags) {
         return switch (flags.text(V3Flags.WRITE_OUT, "simple")) {
-            case "simple" ->
-                    new SimpleDisplay(
-                            streams, flags.isOn(V3Flags.HEX), flags.isOn("print-value-only"));
+            case "simple" -> new SimpleDisplay(streams, flags.isOn(V3Flags.HEX), flags.isOn("print-value-only"));
             case "fields" -> new FieldsDisplay(streams.out());
             case "json" -> new JsonDisplay(streams.out(), flags.isOn(V3Flags.HEX));
             case "protobuf" -> new ProtobufDisplay(streams.out());
             case "table" -> new TableDisplay(streams.out());
-            default ->
-                    throw new CtlException(Display.BAD_FEATURE, "Error: unsupported output format");
+            default -> throw new CtlException(Display.BAD_FEATURE, "Error: unsupported output format");
         };
     }
 
     private void printSettings(ParsedFlags flags) {
         for (var flag : V3Flags.GLOBAL) {
             var value = flags.text(flag.name(), "");
-            var shown =
-                    switch (flag.name()) {
-                        case "password" -> value.isEmpty() ? "" : "***";
-                        case "user" -> value.replaceFirst("(?s):.*", ":***");
-                        default -> value;
-                    };
+            var shown = switch (flag.name()) {
+                case "password" -> value.isEmpty() ? "" : "***";
+                case "user" -> value.replaceFirst("(?s):.*", ":***");
+                default -> value;
+            };
             streams.err().println(GlobalFlags.variable(flag.name()) + "=" + shown);
         }
     }

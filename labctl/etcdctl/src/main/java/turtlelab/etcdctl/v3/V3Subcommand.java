@@ -40,7 +40,8 @@ public enum V3Subcommand {
     TXN("txn", FlagSpec.onOff("interactive", "prompt for each part").or('i')),
     WATCH(
             "watch",
-            FlagSpec.onOff("interactive", "read lines: watch KEY [END], progress").or('i'),
+            FlagSpec.onOff("interactive", "read lines: watch KEY [END], progress")
+                    .or('i'),
             FlagSpec.onOff("prefix", "all keys with this prefix"),
             FlagSpec.onOff("from-key", "all keys from this one on"),
             FlagSpec.number("rev", "from this revision on"),
@@ -59,9 +60,7 @@ public enum V3Subcommand {
             FlagSpec.text("peer-urls", "the new member's peer URLs, separated by commas"),
             FlagSpec.onOff("learner", "add as a non-voting learner")),
     MEMBER_REMOVE("member remove"),
-    MEMBER_UPDATE(
-            "member update",
-            FlagSpec.text("peer-urls", "the member's new peer URLs, separated by commas")),
+    MEMBER_UPDATE("member update", FlagSpec.text("peer-urls", "the member's new peer URLs, separated by commas")),
     MEMBER_PROMOTE("member promote"),
     ENDPOINT_HEALTH("endpoint health", FlagSpec.onOff("cluster", "ask all members")),
     ENDPOINT_STATUS("endpoint status", FlagSpec.onOff("cluster", "ask all members")),
@@ -102,8 +101,7 @@ public enum V3Subcommand {
     USER_DELETE("user delete"),
     USER_GET("user get", FlagSpec.onOff("detail", "with the permissions of each role")),
     USER_LIST("user list"),
-    USER_PASSWD(
-            "user passwd", FlagSpec.onOff("interactive", "ask twice; else read one line (true)")),
+    USER_PASSWD("user passwd", FlagSpec.onOff("interactive", "ask twice; else read one line (true)")),
     USER_GRANT_ROLE("user grant-role"),
     USER_REVOKE_ROLE("user revoke-role"),
     ROLE_ADD("role add"),
@@ -201,7 +199,9 @@ public enum V3Subcommand {
             words.set(first++, "help");
         }
         var group = "";
-        for (int i = first; i < Math.min(words.size(), first + 2) && !words.get(i).isEmpty(); i++) {
+        for (int i = first;
+                i < Math.min(words.size(), first + 2) && !words.get(i).isEmpty();
+                i++) {
             var matches = new TreeSet<String>();
             for (var command : values()) {
                 if (command.words.startsWith(group + words.get(i))) {

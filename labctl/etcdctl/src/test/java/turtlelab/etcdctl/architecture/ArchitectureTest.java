@@ -8,12 +8,11 @@ import turtlelab.common.architecture.PackageLayers;
 /** The allowed dependencies between the etcdctl packages. */
 class ArchitectureTest implements LayeringRules {
 
-    private static final PackageLayers LAYERS =
-            PackageLayers.of(
-                    "turtlelab.etcdctl.",
-                    List.of("v2", "v3"),
-                    List.of("display", "process", "context", "http"),
-                    List.of("client", "flag", "format"));
+    private static final PackageLayers LAYERS = PackageLayers.of(
+            "turtlelab.etcdctl.",
+            List.of("v2", "v3"),
+            List.of("display", "process", "context", "http"),
+            List.of("client", "flag", "format"));
 
     @Override
     public PackageLayers layers() {

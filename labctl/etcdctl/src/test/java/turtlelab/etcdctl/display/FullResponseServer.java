@@ -59,17 +59,15 @@ final class FullResponseServer implements AutoCloseable {
     }
 
     private static <Q, A> void add(ServerServiceDefinition.Builder to, MethodDescriptor<Q, A> it) {
-        to.addMethod(
-                it,
-                (call, _) -> {
-                    call.request(1);
-                    return new ServerCall.Listener<>() {
-                        @Override
-                        public void onMessage(Q request) {
-                            respond(call);
-                        }
-                    };
-                });
+        to.addMethod(it, (call, _) -> {
+            call.request(1);
+            return new ServerCall.Listener<>() {
+                @Override
+                public void onMessage(Q request) {
+                    respond(call);
+                }
+            };
+        });
     }
 
     private static <Q, A> void respond(ServerCall<Q, A> call) {
@@ -77,8 +75,7 @@ final class FullResponseServer implements AutoCloseable {
         var empty = (Message) method.parseResponse(ByteString.EMPTY.newInput());
         var full = filled(empty.toBuilder(), 0);
         call.sendHeaders(new Metadata());
-        for (var each :
-                full instanceof WatchResponse watch ? watchResponses(watch) : List.of(full)) {
+        for (var each : full instanceof WatchResponse watch ? watchResponses(watch) : List.of(full)) {
             call.sendMessage(method.parseResponse(each.toByteString().newInput()));
         }
         if (method.getType() == MethodDescriptor.MethodType.UNARY) {
@@ -88,7 +85,10 @@ final class FullResponseServer implements AutoCloseable {
 
     /** The responses of a watch: created, events, then compacted. */
     private static List<WatchResponse> watchResponses(WatchResponse full) {
-        var bare = WatchResponse.newBuilder().setHeader(full.getHeader()).setWatchId(7).build();
+        var bare = WatchResponse.newBuilder()
+                .setHeader(full.getHeader())
+                .setWatchId(7)
+                .build();
         return List.of(
                 bare.toBuilder().setCreated(true).build(),
                 bare.toBuilder().addAllEvents(full.getEventsList()).build(),

@@ -8,12 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class GoFlagsTest {
 
-    private static final GoFlags FLAGS =
-            new GoFlags(
-                    List.of(
-                            FlagSpec.text("output", "").or('o'),
-                            FlagSpec.onOff("sort", ""),
-                            FlagSpec.number("ttl", "")));
+    private static final GoFlags FLAGS = new GoFlags(
+            List.of(FlagSpec.text("output", "").or('o'), FlagSpec.onOff("sort", ""), FlagSpec.number("ttl", "")));
 
     private static ParsedFlags parse(String... args) {
         return FLAGS.parse(List.of(args));
@@ -28,16 +24,13 @@ class GoFlagsTest {
 
     @Test
     void flagsMayAppearAnywhereUntilTwoDashes() {
-        assertThat(parse("set", "--sort", "k", "--", "-v").args())
-                .containsExactly("set", "k", "-v");
+        assertThat(parse("set", "--sort", "k", "--", "-v").args()).containsExactly("set", "k", "-v");
     }
 
     @Test
     void invalidFlagsGetGosMessages() {
-        assertThatThrownBy(() -> parse("--bogus"))
-                .hasMessage("flag provided but not defined: -bogus");
-        assertThatThrownBy(() -> parse("--ttl", "x"))
-                .hasMessage("invalid value \"x\" for flag -ttl: parse error");
+        assertThatThrownBy(() -> parse("--bogus")).hasMessage("flag provided but not defined: -bogus");
+        assertThatThrownBy(() -> parse("--ttl", "x")).hasMessage("invalid value \"x\" for flag -ttl: parse error");
         assertThatThrownBy(() -> parse("--ttl")).hasMessage("flag needs an argument: -ttl");
     }
 

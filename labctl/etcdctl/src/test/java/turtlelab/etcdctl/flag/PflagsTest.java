@@ -8,12 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class PflagsTest {
 
-    private static final Pflags PFLAGS =
-            new Pflags(
-                    List.of(
-                            FlagSpec.text("write-out", "").or('w'),
-                            FlagSpec.onOff("interactive", "").or('i'),
-                            FlagSpec.number("limit", "")));
+    private static final Pflags PFLAGS = new Pflags(List.of(
+            FlagSpec.text("write-out", "").or('w'),
+            FlagSpec.onOff("interactive", "").or('i'),
+            FlagSpec.number("limit", "")));
 
     private static ParsedFlags parse(String... args) {
         return PFLAGS.parse(List.of(args));
@@ -44,11 +42,9 @@ class PflagsTest {
     void invalidFlagsGetGosMessages() {
         assertThatThrownBy(() -> parse("--bogus")).hasMessage("unknown flag: --bogus");
         assertThatThrownBy(() -> parse("-z")).hasMessage("unknown shorthand flag: 'z' in -z");
-        assertThatThrownBy(() -> parse("--write-out"))
-                .hasMessage("flag needs an argument: --write-out");
+        assertThatThrownBy(() -> parse("--write-out")).hasMessage("flag needs an argument: --write-out");
         assertThatThrownBy(() -> parse("--limit", "x"))
-                .hasMessage(
-                        "invalid argument \"x\" for \"--limit\" flag:"
-                                + " strconv.ParseInt: parsing \"x\": invalid syntax");
+                .hasMessage("invalid argument \"x\" for \"--limit\" flag:"
+                        + " strconv.ParseInt: parsing \"x\": invalid syntax");
     }
 }

@@ -19,10 +19,10 @@ class GoTextTest {
 
     @Test
     void quotingAndUnquotingAreEachOthersInverse() {
-        for (var text :
-                new String[] {"", "a b", "q\"q", "back\\slash", "line\nline\t", "\u0001ü"}) {
+        for (var text : new String[] {"", "a b", "q\"q", "back\\slash", "line\nline\t", "\u0001ü"}) {
             var quoted = GoText.quoted(text);
-            assertThat(GoText.unquoted(quoted.substring(1, quoted.length() - 1))).isEqualTo(text);
+            assertThat(GoText.unquoted(quoted.substring(1, quoted.length() - 1)))
+                    .isEqualTo(text);
         }
     }
 
@@ -42,15 +42,13 @@ class GoTextTest {
     @Test
     void escapedBytesAreDecodedTogetherOrRefused() {
         assertThat(GoText.unquoted("\\xc3\\xa9\\303\\251\\u00e9")).isEqualTo("ééé");
-        assertThatThrownBy(() -> GoText.unquoted("\\xff"))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> GoText.unquoted("\\xff")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void numbersHaveGosSpellings() {
-        assertThat(
-                        Stream.of("0", "-7", "10_000", "0x1_0", "0B11", "0o17", "017")
-                                .map(it -> GoText.parseInt(it).orElseThrow()))
+        assertThat(Stream.of("0", "-7", "10_000", "0x1_0", "0B11", "0o17", "017")
+                        .map(it -> GoText.parseInt(it).orElseThrow()))
                 .containsExactly(0L, -7L, 10_000L, 16L, 3L, 15L, 15L);
         assertThat(List.of("", "0x", "_1", "1_", "1__0", "09", "1f", "#7", "9".repeat(19)))
                 .allMatch(it -> GoText.parseInt(it).isEmpty());

@@ -23,15 +23,10 @@ import turtlelab.etcdctl.EtcdctlResult;
 /** Endpoints that are Unix sockets, in both APIs. */
 class UnixEndpointsIT {
     private static final Map<String, String> V3_LONG_TIMEOUT =
-            Map.of(
-                    "ETCDCTL_API",
-                    "3",
-                    "ETCDCTL_DIAL_TIMEOUT",
-                    "20s",
-                    "ETCDCTL_COMMAND_TIMEOUT",
-                    "20s");
+            Map.of("ETCDCTL_API", "3", "ETCDCTL_DIAL_TIMEOUT", "20s", "ETCDCTL_COMMAND_TIMEOUT", "20s");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @NeedsEtcd
@@ -41,24 +36,19 @@ class UnixEndpointsIT {
         var secure = "--endpoints=unixs://" + folder.resolve("pond:2");
         try (var _ = etcd("--cert-file=" + own.certificate(), "--key-file=" + own.key())) {
             var deadline = Deadline.in(TestTimeouts.ofSeconds(60), Clock.SYSTEM);
-            assertThat(
-                            deadline.await(
-                                    Duration.ofMillis(50),
-                                    () -> v2(plain, "set", "a", "ä").exitCode() == 0))
+            assertThat(deadline.await(
+                            Duration.ofMillis(50),
+                            () -> v2(plain, "set", "a", "ä").exitCode() == 0))
                     .isTrue();
-            assertThat(v2(secure, "--ca-file=" + own.caFile(), "get", "a").out()).isEqualTo("ä\n");
+            assertThat(v2(secure, "--ca-file=" + own.caFile(), "get", "a").out())
+                    .isEqualTo("ä\n");
             assertThat(v2(plain, "watch", "--after-index=1", "a").out()).isEqualTo("ä\n");
             assertThat(v2(secure, "get", "a").err()).contains("x509");
-            assertThat(EtcdctlResult.ours(V3_LONG_TIMEOUT, plain, "put", "a", "b").out())
+            assertThat(EtcdctlResult.ours(V3_LONG_TIMEOUT, plain, "put", "a", "b")
+                            .out())
                     .isEqualTo("OK\n");
-            assertThat(
-                            EtcdctlResult.ours(
-                                            V3_LONG_TIMEOUT,
-                                            secure,
-                                            "--cacert=" + own.caFile(),
-                                            "get",
-                                            "a")
-                                    .out())
+            assertThat(EtcdctlResult.ours(V3_LONG_TIMEOUT, secure, "--cacert=" + own.caFile(), "get", "a")
+                            .out())
                     .isEqualTo("a\nb\n");
         }
     }
@@ -67,12 +57,10 @@ class UnixEndpointsIT {
     void aMissingOrUnresponsiveSocketIsReported() throws Exception {
         var file = folder.resolve("silent");
         var endpoint = "--endpoints=unix://" + file;
-        assertThat(v2(endpoint, "get", "a").err())
-                .contains("dial unix " + file + ": connect: no such file");
+        assertThat(v2(endpoint, "get", "a").err()).contains("dial unix " + file + ": connect: no such file");
         try (var silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             silent.bind(UnixDomainSocketAddress.of(file));
-            assertThat(v2(endpoint, "--timeout=200ms", "get", "a").err())
-                    .contains("exceeded header timeout");
+            assertThat(v2(endpoint, "--timeout=200ms", "get", "a").err()).contains("exceeded header timeout");
         }
     }
 
@@ -84,20 +72,19 @@ class UnixEndpointsIT {
 
     /** etcd 3.4 has its sockets only in its working folder. */
     private ServerProcess etcd(String certificate, String key) {
-        var command =
-                List.of(
-                        "sh",
-                        "-c",
-                        "cd \"$0\" && exec etcd \"$@\"",
-                        folder.toString(),
-                        "--enable-v2",
-                        "--heartbeat-interval=20",
-                        "--election-timeout=100",
-                        "--listen-peer-urls=unix://peer:1",
-                        "--listen-client-urls=unix://pond:1,unixs://pond:2",
-                        "--advertise-client-urls=unix://pond:1",
-                        certificate,
-                        key);
+        var command = List.of(
+                "sh",
+                "-c",
+                "cd \"$0\" && exec etcd \"$@\"",
+                folder.toString(),
+                "--enable-v2",
+                "--heartbeat-interval=20",
+                "--election-timeout=100",
+                "--listen-peer-urls=unix://peer:1",
+                "--listen-client-urls=unix://pond:1,unixs://pond:2",
+                "--advertise-client-urls=unix://pond:1",
+                certificate,
+                key);
         return ServerProcess.start(folder.resolve("log"), Map.of(), command);
     }
 }

@@ -39,8 +39,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 class EndpointHealthTest {
 
     private static final String HOST = "127.9.2.6";
-    private static final GrpcTimeouts TIMEOUT =
-            GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20));
+    private static final GrpcTimeouts TIMEOUT = GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20));
 
     private final RecordingClock time = new RecordingClock();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -51,12 +50,11 @@ class EndpointHealthTest {
 
     @BeforeEach
     void start() throws IOException {
-        server =
-                NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
-                        .addService(new Keys())
-                        .addService(new Alarms())
-                        .build()
-                        .start();
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+                .addService(new Keys())
+                .addService(new Alarms())
+                .build()
+                .start();
     }
 
     @AfterEach
@@ -95,8 +93,7 @@ class EndpointHealthTest {
                 .isInstanceOfSatisfying(
                         CtlException.class,
                         failure -> assertThat(failure.text()).contains("unhealthy cluster"));
-        assertThat(output.toString(UTF_8))
-                .endsWith("is unhealthy: failed to commit proposal: etcdserver: no leader\n");
+        assertThat(output.toString(UTF_8)).endsWith("is unhealthy: failed to commit proposal: etcdserver: no leader\n");
     }
 
     @Test
@@ -104,8 +101,7 @@ class EndpointHealthTest {
         alarms.addAlarmsBuilder().setAlarm(AlarmType.NOSPACE);
 
         assertThatThrownBy(this::health).isInstanceOf(CtlException.class);
-        assertThat(output.toString(UTF_8))
-                .endsWith("failed to commit proposal: Active Alarm(s): NOSPACE \n");
+        assertThat(output.toString(UTF_8)).endsWith("failed to commit proposal: Active Alarm(s): NOSPACE \n");
     }
 
     @Test
@@ -115,11 +111,8 @@ class EndpointHealthTest {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
 
-        health(
-                new StdStreams(
-                        InputStream.nullInputStream(),
-                        new PrintStream(out, true, UTF_8),
-                        new PrintStream(err, true, UTF_8)));
+        health(new StdStreams(
+                InputStream.nullInputStream(), new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8)));
 
         assertThat(err.toString(UTF_8)).isEqualTo(out.toString(UTF_8)).contains("is healthy");
     }

@@ -26,28 +26,18 @@ class EtcdctlCompletionIT {
     })
     void bashCompletesCommandsAndFlags(String typed, String completed) throws Exception {
         assumeTrue(Files.isExecutable(BASH), "Skipped: no bash");
-        var question =
-                "\nCOMP_WORDS=(%s)\nCOMP_CWORD=$((${#COMP_WORDS[@]} - 1))\n_etcdctl\n"
-                        .formatted(typed);
-        var script =
-                EtcdctlCompletion.forBash(new ParsedFlags())
-                        + question
-                        + "echo \"${COMPREPLY[*]}\"\n";
-        var bash =
-                new ProcessBuilder(BASH.toString(), "--norc", "-c", script)
-                        .redirectErrorStream(true)
-                        .start();
-        assertThat(new String(bash.getInputStream().readAllBytes(), UTF_8))
-                .isEqualTo(completed + "\n");
+        var question = "\nCOMP_WORDS=(%s)\nCOMP_CWORD=$((${#COMP_WORDS[@]} - 1))\n_etcdctl\n".formatted(typed);
+        var script = EtcdctlCompletion.forBash(new ParsedFlags()) + question + "echo \"${COMPREPLY[*]}\"\n";
+        var bash = new ProcessBuilder(BASH.toString(), "--norc", "-c", script)
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(bash.getInputStream().readAllBytes(), UTF_8)).isEqualTo(completed + "\n");
     }
 
     @Test
     void theOtherShellScriptsListAllCommands() {
-        assertThat(EtcdctlCompletion.forZsh(new ParsedFlags()))
-                .contains("bashcompinit", "make-mirror");
-        assertThat(EtcdctlCompletion.forFish(new ParsedFlags()))
-                .contains("-a 'put ", "from lease' -a 'grant revoke");
-        assertThat(EtcdctlCompletion.forPowershell(new ParsedFlags()))
-                .contains("'put'", "'keep-alive'");
+        assertThat(EtcdctlCompletion.forZsh(new ParsedFlags())).contains("bashcompinit", "make-mirror");
+        assertThat(EtcdctlCompletion.forFish(new ParsedFlags())).contains("-a 'put ", "from lease' -a 'grant revoke");
+        assertThat(EtcdctlCompletion.forPowershell(new ParsedFlags())).contains("'put'", "'keep-alive'");
     }
 }

@@ -15,8 +15,7 @@ import turtlelab.etcdctl.EtcdctlResult;
 /** Our client accepts every command and flag in the help of Debian's etcdctl. */
 class EtcdctlFlagCoverageIT {
 
-    private static final Pattern COMMAND =
-            Pattern.compile("(?m)^(?:\t| {3})([a-z][a-z-]*(?: [a-z-]+)?)(?:\t| {2})");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^(?:\t| {3})([a-z][a-z-]*(?: [a-z-]+)?)(?:\t| {2})");
     private static final Pattern FLAG = Pattern.compile("(?m)^\\s+(?:-\\w, )?(--[a-z-]+)");
 
     @ParameterizedTest
@@ -33,14 +32,14 @@ class EtcdctlFlagCoverageIT {
         commands.removeAll(List.of("help", "migrate"));
         assertThat(commands).hasSizeGreaterThan(30);
         for (var command : commands) {
-            var ours = EtcdctlResult.ours(environment, (command + " --help").split(" ")).out();
+            var ours = EtcdctlResult.ours(environment, (command + " --help").split(" "))
+                    .out();
             assertThat(ours).startsWith("Usage: etcdctl " + command);
             assertThat(flags(ours)).as(command).containsAll(flags(help(environment, command)));
         }
     }
 
-    private static String help(Map<String, String> environment, String command)
-            throws InterruptedException {
+    private static String help(Map<String, String> environment, String command) throws InterruptedException {
         var words = List.of((command + " --help").strip().split(" "));
         return EtcdctlResult.debians(environment, "", words).out();
     }
@@ -62,14 +61,12 @@ class EtcdctlFlagCoverageIT {
     void migrateSaysWhyItCannotExistAndWhatToDoInstead() {
         var etcdctlResult = EtcdctlResult.ours(Map.of(), "migrate", "--data-dir", "d");
         assertThat(etcdctlResult.exitCode()).isEqualTo(1);
-        assertThat(etcdctlResult.err())
-                .contains("files of a stopped etcd", "write them with `put`");
+        assertThat(etcdctlResult.err()).contains("files of a stopped etcd", "write them with `put`");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"auth", "user", "role", "lease"})
     void aCommandGroupShowsTheHelp(String group) {
-        assertThat(EtcdctlResult.ours(Map.of(), group))
-                .isEqualTo(EtcdctlResult.ours(Map.of(), "--help"));
+        assertThat(EtcdctlResult.ours(Map.of(), group)).isEqualTo(EtcdctlResult.ours(Map.of(), "--help"));
     }
 }

@@ -58,11 +58,8 @@ class NewerEtcdctlFlagsIT {
     @Test
     void aCountThatWouldNotBeShownIsRefused() {
         assertThat(run("get k/ --count-only"))
-                .isEqualTo(
-                        new EtcdctlResult(
-                                128, "", "Error: --count-only is only for `--write-out=fields`\n"));
-        assertThat(run("get k/ --count-only --keys-only -w fields").err())
-                .contains("cannot be set at the same time");
+                .isEqualTo(new EtcdctlResult(128, "", "Error: --count-only is only for `--write-out=fields`\n"));
+        assertThat(run("get k/ --count-only --keys-only -w fields").err()).contains("cannot be set at the same time");
     }
 
     @Test

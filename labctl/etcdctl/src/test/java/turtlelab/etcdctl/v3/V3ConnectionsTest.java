@@ -16,40 +16,26 @@ class V3ConnectionsTest {
 
     @Test
     void timeoutsFollowTheFlags() {
-        assertThat(
-                        timeouts(
-                                "--dial-timeout=1s",
-                                "--command-timeout=3s",
-                                "--keepalive-time=20s",
-                                "--keepalive-timeout=500ms"))
-                .isEqualTo(
-                        new GrpcTimeouts(
-                                Duration.ofSeconds(1),
-                                Duration.ofSeconds(3),
-                                Duration.ofSeconds(20),
-                                Duration.ofMillis(500)));
+        assertThat(timeouts(
+                        "--dial-timeout=1s",
+                        "--command-timeout=3s",
+                        "--keepalive-time=20s",
+                        "--keepalive-timeout=500ms"))
+                .isEqualTo(new GrpcTimeouts(
+                        Duration.ofSeconds(1), Duration.ofSeconds(3), Duration.ofSeconds(20), Duration.ofMillis(500)));
     }
 
     @Test
     void defaultTimeoutsMatchEtcdctl() {
         assertThat(timeouts())
-                .isEqualTo(
-                        new GrpcTimeouts(
-                                Duration.ofSeconds(2),
-                                Duration.ofSeconds(5),
-                                Duration.ofSeconds(2),
-                                Duration.ofSeconds(6)));
+                .isEqualTo(new GrpcTimeouts(
+                        Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ofSeconds(6)));
     }
 
     @Test
     void endpointsAccumulateAndMayLackAHost() {
-        var flags =
-                new Pflags(V3Flags.GLOBAL)
-                        .parse(
-                                List.of(
-                                        "--endpoints=:2379,http://:1",
-                                        "--endpoints",
-                                        "HTTP://LOCALHOST:2379"));
+        var flags = new Pflags(V3Flags.GLOBAL)
+                .parse(List.of("--endpoints=:2379,http://:1", "--endpoints", "HTTP://LOCALHOST:2379"));
 
         assertThat(V3Connections.of(flags).endpoints())
                 .containsExactly("127.0.0.1:2379", "http://127.0.0.1:1", "http://LOCALHOST:2379");

@@ -15,7 +15,8 @@ class FailoverTest {
     private static final ByteSequence KEY = ByteSequence.from("plan", UTF_8);
     private static final ByteSequence GOLD = ByteSequence.from("gold", UTF_8);
 
-    @RegisterExtension static final TurtleCluster CLUSTER = TurtleCluster.of(3);
+    @RegisterExtension
+    static final TurtleCluster CLUSTER = TurtleCluster.of(3);
 
     @Test
     void aWriteSurvivesACrashOfTheLeader() throws Exception {

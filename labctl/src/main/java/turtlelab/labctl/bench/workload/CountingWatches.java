@@ -22,10 +22,9 @@ import turtlelab.api.WatchRequest;
  */
 public final class CountingWatches implements AutoCloseable {
 
-    private static final MethodDescriptor<WatchRequest, Integer> COUNTED =
-            WatchGrpc.getWatchMethod().toBuilder(
-                            WatchGrpc.getWatchMethod().getRequestMarshaller(), new SizeMarshaller())
-                    .build();
+    private static final MethodDescriptor<WatchRequest, Integer> COUNTED = WatchGrpc.getWatchMethod().toBuilder(
+                    WatchGrpc.getWatchMethod().getRequestMarshaller(), new SizeMarshaller())
+            .build();
     private static final long TIMEOUT_SECONDS = 60;
 
     private final List<ClientCall<WatchRequest, Integer>> calls = new ArrayList<>();
@@ -41,10 +40,9 @@ public final class CountingWatches implements AutoCloseable {
             call.request(Integer.MAX_VALUE);
             calls.add(call);
         }
-        var create =
-                WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
-                        .build();
+        var create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
+                .build();
         for (int i = 0; i < watches; i++) {
             calls.get(i % streams).sendMessage(create);
         }
@@ -58,9 +56,8 @@ public final class CountingWatches implements AutoCloseable {
             while (responses.get() < count) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0 || closedStreams.get() > 0) {
-                    throw new IllegalStateException(
-                            "%d of %d watch responses, %d streams failed"
-                                    .formatted(responses.get(), count, closedStreams.get()));
+                    throw new IllegalStateException("%d of %d watch responses, %d streams failed"
+                            .formatted(responses.get(), count, closedStreams.get()));
                 }
                 responses.wait(Math.max(1, Math.min(1000, left / 1_000_000)));
             }

@@ -19,8 +19,7 @@ public record FanOutWorkload(int watches, int streams) implements BenchWorkload 
 
     @Override
     public String name() {
-        return "fan-out, %d watches on %d stream%s"
-                .formatted(watches, streams, streams == 1 ? "" : "s");
+        return "fan-out, %d watches on %d stream%s".formatted(watches, streams, streams == 1 ? "" : "s");
     }
 
     @Override
@@ -34,8 +33,7 @@ public record FanOutWorkload(int watches, int streams) implements BenchWorkload 
             var benchHistogram = new BenchHistogram();
             long start = System.nanoTime();
             long before = watchers.responses();
-            while (benchHistogram.count() < MIN_REQUESTS
-                    || System.nanoTime() - start < length.toNanos()) {
+            while (benchHistogram.count() < MIN_REQUESTS || System.nanoTime() - start < length.toNanos()) {
                 long sent = System.nanoTime();
                 kv.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS).put(put);
                 watchers.awaitResponses(before + watches * (benchHistogram.count() + 1));

@@ -21,8 +21,7 @@ import turtlelab.drivers.exec.LabException;
  */
 public final class GrpcLoadLoop {
 
-    private static final Executor ERROR_BACKOFF =
-            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
+    private static final Executor ERROR_BACKOFF = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
     private static final Duration GRACE = Duration.ofSeconds(15);
 
     private final UnaryLoad load;
@@ -66,8 +65,7 @@ public final class GrpcLoadLoop {
         var timeout = bound.length().plus(GRACE);
         if (!done.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             throw LabException.unavailable(
-                    "%s: clients got no response for %d s"
-                            .formatted(load.name(), GRACE.toSeconds()));
+                    "%s: clients got no response for %d s".formatted(load.name(), GRACE.toSeconds()));
         }
         return LoadResult.of(benchHistogram, System.nanoTime() - start, errors.get());
     }
@@ -82,12 +80,7 @@ public final class GrpcLoadLoop {
         private final LongConsumer acknowledged;
         private long sent;
 
-        Client(
-                ManagedChannel channel,
-                Bound bound,
-                long start,
-                CountDownLatch done,
-                LongConsumer acknowledged) {
+        Client(ManagedChannel channel, Bound bound, long start, CountDownLatch done, LongConsumer acknowledged) {
             this.channel = channel;
             this.bound = bound;
             this.start = start;
@@ -107,9 +100,7 @@ public final class GrpcLoadLoop {
 
         @SuppressWarnings("unchecked") // the response is never read, so its type is irrelevant
         private <Q extends MessageLite> void send(UnaryLoad.Call<Q> call) {
-            var options =
-                    CallOptions.DEFAULT.withDeadlineAfter(
-                            callTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            var options = CallOptions.DEFAULT.withDeadlineAfter(callTimeout.toMillis(), TimeUnit.MILLISECONDS);
             var method = (MethodDescriptor<Q, T>) call.method();
             ClientCalls.asyncUnaryCall(channel.newCall(method, options), call.body(), this);
         }

@@ -34,8 +34,7 @@ final class HttpLoadLoop implements AutoCloseable {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final long ERROR_BACKOFF_MILLIS = 10;
 
-    private final EventLoopGroup loop =
-            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final V2Workload load;
     private final Tls tls;
     private final List<URI> urls;
@@ -98,17 +97,14 @@ final class HttpLoadLoop implements AutoCloseable {
         }
 
         void connect() {
-            var _ =
-                    new Bootstrap()
-                            .group(loop)
-                            .channel(NioSocketChannel.class)
-                            .option(ChannelOption.TCP_NODELAY, true)
-                            .option(
-                                    ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                    Math.toIntExact(CALL_TIMEOUT.toMillis()))
-                            .handler(new Pipeline(this))
-                            .connect(node.getHost(), node.getPort())
-                            .addListener((ChannelFuture connected) -> begin(connected));
+            var _ = new Bootstrap()
+                    .group(loop)
+                    .channel(NioSocketChannel.class)
+                    .option(ChannelOption.TCP_NODELAY, true)
+                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(CALL_TIMEOUT.toMillis()))
+                    .handler(new Pipeline(this))
+                    .connect(node.getHost(), node.getPort())
+                    .addListener((ChannelFuture connected) -> begin(connected));
         }
 
         private void begin(ChannelFuture connected) {
@@ -128,15 +124,12 @@ final class HttpLoadLoop implements AutoCloseable {
                 var _ = channel.close();
             } else {
                 attempts++;
-                var _ =
-                        channel.writeAndFlush(
-                                load.request(started.getAndIncrement(), node.getAuthority()));
+                var _ = channel.writeAndFlush(load.request(started.getAndIncrement(), node.getAuthority()));
             }
         }
 
         private boolean isOver() {
-            return attempts >= BenchWorkload.MIN_REQUESTS
-                    && System.nanoTime() - start >= lengthNanos;
+            return attempts >= BenchWorkload.MIN_REQUESTS && System.nanoTime() - start >= lengthNanos;
         }
 
         void onResponse(int status) {

@@ -11,9 +11,6 @@ public record LoadResult(double perSecond, long p50Nanos, long p99Nanos, long er
     /** Computes the result from the latencies, the elapsed time and the error count. */
     static LoadResult of(BenchHistogram acknowledged, long nanos, long errors) {
         return new LoadResult(
-                acknowledged.count() / (nanos / 1e9),
-                acknowledged.quantile(0.5),
-                acknowledged.quantile(0.99),
-                errors);
+                acknowledged.count() / (nanos / 1e9), acknowledged.quantile(0.5), acknowledged.quantile(0.99), errors);
     }
 }

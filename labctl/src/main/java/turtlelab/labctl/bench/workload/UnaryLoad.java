@@ -51,7 +51,8 @@ public sealed interface UnaryLoad {
 
         @Override
         public Call<PutRequest> call(long n) {
-            var body = PutRequest.newBuilder().setKey(key(n, keys)).setValue(value).build();
+            var body =
+                    PutRequest.newBuilder().setKey(key(n, keys)).setValue(value).build();
             return new Call<>(KVGrpc.getPutMethod(), body);
         }
     }
@@ -67,11 +68,10 @@ public sealed interface UnaryLoad {
 
         @Override
         public Call<RangeRequest> call(long n) {
-            var body =
-                    RangeRequest.newBuilder()
-                            .setKey(key(n, KEYS))
-                            .setSerializable(serializable)
-                            .build();
+            var body = RangeRequest.newBuilder()
+                    .setKey(key(n, KEYS))
+                    .setSerializable(serializable)
+                    .build();
             return new Call<>(KVGrpc.getRangeMethod(), body);
         }
     }
@@ -114,9 +114,7 @@ public sealed interface UnaryLoad {
 
         @Override
         public Call<?> call(long n) {
-            return n % (READS_PER_WRITE + 1) == 0
-                    ? Put.of(clients).call(n)
-                    : new Range(clients, false).call(n);
+            return n % (READS_PER_WRITE + 1) == 0 ? Put.of(clients).call(n) : new Range(clients, false).call(n);
         }
     }
 

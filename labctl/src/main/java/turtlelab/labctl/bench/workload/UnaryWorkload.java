@@ -19,8 +19,7 @@ public record UnaryWorkload(UnaryLoad load) implements BenchWorkload {
     }
 
     /** Runs until the time limit or the call limit is reached. */
-    public LoadResult run(BenchTargets targets, GrpcLoadLoop.Bound bound)
-            throws InterruptedException {
+    public LoadResult run(BenchTargets targets, GrpcLoadLoop.Bound bound) throws InterruptedException {
         int count = Math.min(load.clients(), CONNECTIONS);
         try (var connections = BenchConnections.open(targets, count)) {
             return new GrpcLoadLoop(load, connections, CALL_TIMEOUT).run(bound, _ -> {});

@@ -14,11 +14,9 @@ import java.time.Duration;
 /** A workload of v2 API clients, each of which writes or reads one key after the other. */
 public record V2Workload(int clients, boolean writing) implements BenchWorkload {
 
-    private static final ByteBuf VALUE =
-            Unpooled.unreleasableBuffer(
-                    Unpooled.copiedBuffer(
-                                    "value=" + "turtle..".repeat(32), StandardCharsets.US_ASCII)
-                            .asReadOnly());
+    private static final ByteBuf VALUE = Unpooled.unreleasableBuffer(
+            Unpooled.copiedBuffer("value=" + "turtle..".repeat(32), StandardCharsets.US_ASCII)
+                    .asReadOnly());
 
     @Override
     public String name() {
@@ -35,17 +33,14 @@ public record V2Workload(int clients, boolean writing) implements BenchWorkload 
     /** The n-th request, with {@code authority} as its Host header. */
     FullHttpRequest request(long n, String authority) {
         var path = "/v2/keys/bench/%08d".formatted(n % UnaryLoad.KEYS);
-        var request =
-                new DefaultFullHttpRequest(
-                        HttpVersion.HTTP_1_1,
-                        writing ? HttpMethod.PUT : HttpMethod.GET,
-                        path,
-                        writing ? VALUE.duplicate() : Unpooled.EMPTY_BUFFER);
+        var request = new DefaultFullHttpRequest(
+                HttpVersion.HTTP_1_1,
+                writing ? HttpMethod.PUT : HttpMethod.GET,
+                path,
+                writing ? VALUE.duplicate() : Unpooled.EMPTY_BUFFER);
         var headers = request.headers().set(HttpHeaderNames.HOST, authority);
         if (writing) {
-            headers.set(
-                    HttpHeaderNames.CONTENT_TYPE,
-                    HttpHeaderValues.APPLICATION_X_WWW_FORM_URLENCODED);
+            headers.set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_X_WWW_FORM_URLENCODED);
             headers.set(HttpHeaderNames.CONTENT_LENGTH, VALUE.readableBytes());
         }
         return request;

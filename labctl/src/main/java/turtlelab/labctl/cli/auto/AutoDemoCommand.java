@@ -28,7 +28,8 @@ import turtlelab.labctl.lab.Engine;
         },
         footer = {"%nExamples:", "  labctl auto demo", "  labctl auto demo --hosts 5 --stay"})
 final class AutoDemoCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Option(
             names = "--hosts",
@@ -56,11 +57,9 @@ final class AutoDemoCommand implements Callable<Integer> {
         try {
             var program = hostContext.programLocator().daemon(Engine.TURTLED);
             var address = run.session().host();
-            AutoClusterDemo.preflight(
-                    address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
+            AutoClusterDemo.preflight(address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
             var folder = Files.createTempDirectory("labctl-auto-demo");
-            try (var demo =
-                    new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
+            try (var demo = new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
                 try (var _ = new ShutdownHook(() -> stop(demo))) {
                     runDemo(demo);
                 }

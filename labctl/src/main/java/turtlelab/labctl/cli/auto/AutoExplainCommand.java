@@ -22,9 +22,14 @@ import turtlelab.labctl.cli.support.SessionMixin;
         header = "Show the leader's next step or what it waits for, with the quorum calculation.",
         footer = {"%nExample:", "  labctl auto explain"})
 final class AutoExplainCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -66,12 +71,10 @@ final class AutoExplainCommand implements Callable<Integer> {
                     size.error().orElse(""),
                     size.hint().orElse(""),
                     snapshot.hosts().stream()
-                            .collect(
-                                    Collectors.groupingBy(
-                                            HostRow::state,
-                                            TreeMap::new,
-                                            Collectors.mapping(
-                                                    HostRow::name, Collectors.toList()))),
+                            .collect(Collectors.groupingBy(
+                                    HostRow::state,
+                                    TreeMap::new,
+                                    Collectors.mapping(HostRow::name, Collectors.toList()))),
                     decision.did(),
                     decision.why(),
                     decision.term(),

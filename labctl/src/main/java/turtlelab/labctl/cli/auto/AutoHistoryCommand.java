@@ -16,9 +16,14 @@ import turtlelab.labctl.cli.support.SessionMixin;
         description = "The history is stored in the cluster and keeps the last 200 decisions.",
         footer = {"%nExample:", "  labctl auto history -n 5"})
 final class AutoHistoryCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
 
     @Option(
             names = "-n",

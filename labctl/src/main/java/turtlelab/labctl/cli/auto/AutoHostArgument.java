@@ -14,8 +14,7 @@ final class AutoHostArgument {
     String validated(AutoClusterClient cluster) throws InterruptedException {
         var names = cluster.snapshot().hosts().stream().map(HostRow::name).toList();
         if (!names.contains(name)) {
-            throw OptionValues.invalid(
-                    "no host %s here; hosts are: %s".formatted(name, String.join(", ", names)));
+            throw OptionValues.invalid("no host %s here; hosts are: %s".formatted(name, String.join(", ", names)));
         }
         return name;
     }

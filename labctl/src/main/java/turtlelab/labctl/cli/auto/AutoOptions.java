@@ -12,7 +12,8 @@ final class AutoOptions {
     /** The client URL of the first host in the blog post's example. */
     private static final String FIRST_HOST = "http://%s:2379";
 
-    @Mixin private final EndpointsOption endpoints = new EndpointsOption();
+    @Mixin
+    private final EndpointsOption endpoints = new EndpointsOption();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;

@@ -15,9 +15,14 @@ import turtlelab.labctl.cli.support.SessionMixin;
         header = "Pause membership changes until `labctl auto resume`.",
         footer = {"%nExample:", "  labctl auto pause moving the rack"})
 final class AutoPauseCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
 
     @Parameters(
             arity = "0..*",

@@ -13,9 +13,14 @@ import turtlelab.labctl.cli.support.SessionMixin;
         header = "Resume automatic membership changes.",
         footer = {"%nExample:", "  labctl auto resume"})
 final class AutoResumeCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
 
     @Override
     public Integer call() throws InterruptedException {

@@ -11,23 +11,27 @@ import turtlelab.labctl.cli.support.SessionMixin;
 @Command(
         name = "revoke",
         header = "Bar a host from membership: it leaves, stays a client, and is not nominated.",
-        description =
-                "A leader transfers leadership first. A member stays while the quorum needs it.",
+        description = "A leader transfers leadership first. A member stays while the quorum needs it.",
         footer = {"%nExample:", "  labctl auto revoke h2"})
 final class AutoRevokeCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
-    @Mixin private final AutoHostArgument host = new AutoHostArgument();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
+
+    @Mixin
+    private final AutoHostArgument host = new AutoHostArgument();
 
     @Override
     public Integer call() throws InterruptedException {
         var cluster = options.cluster(lab);
         var name = host.validated(cluster);
         cluster.revoke(name);
-        run.printErr(
-                "%s is barred from membership; `labctl auto volunteer %s` undoes that"
-                        .formatted(name, name));
+        run.printErr("%s is barred from membership; `labctl auto volunteer %s` undoes that".formatted(name, name));
         return ExitCodes.OK;
     }
 }

@@ -17,19 +17,20 @@ import turtlelab.labctl.cli.support.SessionMixin;
 @Command(
         name = "size",
         header = "Show or set the desired number of members.",
-        description =
-                "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is"
-                        + " rejected instead of ignored.",
+        description = "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is"
+                + " rejected instead of ignored.",
         footer = {"%nExamples:", "  labctl auto size", "  labctl auto size 5"})
 final class AutoSizeCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "N",
-            description = "Desired number of members, 1 to 65535.")
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "N", description = "Desired number of members, 1 to 65535.")
     private Optional<String> wanted = Optional.empty();
 
     @Override
@@ -45,8 +46,7 @@ final class AutoSizeCommand implements Callable<Integer> {
         var snapshot = cluster.snapshot();
         snapshot.warning().ifPresent(run::printErr);
         var size = snapshot.state().size();
-        run.print(
-                options.json() ? Json.write(Map.of("wanted", size.wanted())) : "" + size.wanted());
+        run.print(options.json() ? Json.write(Map.of("wanted", size.wanted())) : "" + size.wanted());
         if (wanted.isPresent() && !options.json()) {
             run.printErr("the desired size is set; `labctl auto status` shows the progress");
         }

@@ -20,9 +20,14 @@ import turtlelab.labctl.render.TerminalTable;
         description = "Exits with 5 if the number of members differs from the desired size.",
         footer = {"%nExamples:", "  labctl auto status", "  labctl auto status --json"})
 final class AutoStatusCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -32,9 +37,7 @@ final class AutoStatusCommand implements Callable<Integer> {
         } else {
             table(snapshot);
         }
-        return members(snapshot) == snapshot.state().size().wanted()
-                ? ExitCodes.OK
-                : ExitCodes.UNHEALTHY;
+        return members(snapshot) == snapshot.state().size().wanted() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
     }
 
     private void table(Snapshot snapshot) {
@@ -43,14 +46,12 @@ final class AutoStatusCommand implements Callable<Integer> {
             table.row(cells(host));
         }
         table.lines(run.session().terminal().width()).forEach(run::print);
-        run.printErr(
-                "%d of %d members".formatted(members(snapshot), snapshot.state().size().wanted()));
+        run.printErr("%d of %d members"
+                .formatted(members(snapshot), snapshot.state().size().wanted()));
         snapshot.warning().ifPresent(run::printErr);
         snapshot.state().size().error().ifPresent(it -> run.printErr("ignored: " + it));
         snapshot.state().size().hint().ifPresent(it -> run.printErr("hint: " + it));
-        snapshot.decision()
-                .map(DecisionLogEntry::why)
-                .ifPresent(it -> run.printErr("the leader: " + it));
+        snapshot.decision().map(DecisionLogEntry::why).ifPresent(it -> run.printErr("the leader: " + it));
     }
 
     private static String[] cells(HostRow host) {
@@ -69,7 +70,9 @@ final class AutoStatusCommand implements Callable<Integer> {
     }
 
     private static long members(Snapshot snapshot) {
-        return snapshot.hosts().stream().filter(it -> it.state().equals("member")).count();
+        return snapshot.hosts().stream()
+                .filter(it -> it.state().equals("member"))
+                .count();
     }
 
     private static String json(Snapshot snapshot) {

@@ -13,10 +13,17 @@ import turtlelab.labctl.cli.support.SessionMixin;
         header = "Make a host eligible again, after a revoke or before its penalty expires.",
         footer = {"%nExample:", "  labctl auto volunteer h2"})
 final class AutoVolunteerCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final AutoOptions options = new AutoOptions();
-    @Mixin private final AutoHostArgument host = new AutoHostArgument();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final AutoOptions options = new AutoOptions();
+
+    @Mixin
+    private final AutoHostArgument host = new AutoHostArgument();
 
     @Override
     public Integer call() throws InterruptedException {

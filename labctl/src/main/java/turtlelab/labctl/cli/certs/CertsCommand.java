@@ -22,12 +22,7 @@ import turtlelab.labctl.lab.action.LabCertificates;
             CertsRevokeCommand.class,
             CertsInvalidateCommand.class
         },
-        footer = {
-            "%nExamples:",
-            "  labctl up --tls",
-            "  labctl certs show",
-            "  labctl certs invalidate turtle2"
-        })
+        footer = {"%nExamples:", "  labctl up --tls", "  labctl certs show", "  labctl certs invalidate turtle2"})
 public final class CertsCommand {
     static final String NAMES = "Certificates, nodes or users: turtle1-peer, turtle1, alice.";
 

@@ -17,15 +17,13 @@ import turtlelab.labctl.lab.action.LabCertificates;
         name = "create",
         header = "Create the CA and all missing certificates.",
         description = "`labctl up --tls` does this automatically. Safe to repeat.",
-        footer = {
-            "%nExamples:",
-            "  labctl certs create",
-            "  labctl certs create --user alice --days 7"
-        })
+        footer = {"%nExamples:", "  labctl certs create", "  labctl certs create --user alice --days 7"})
 final class CertsCreateCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Mixin private final ValidityOption validity = new ValidityOption();
+    @Mixin
+    private final ValidityOption validity = new ValidityOption();
 
     @Option(
             names = "--user",
@@ -41,8 +39,7 @@ final class CertsCreateCommand implements Callable<Integer> {
         var wanted = users.stream().map(CertSubject::user).toList();
         var ca = lab.authority();
         ca.initialize();
-        Stream.concat(certs.subjects().stream(), wanted.stream())
-                .forEach(it -> ca.issueIfMissing(it, length));
+        Stream.concat(certs.subjects().stream(), wanted.stream()).forEach(it -> ca.issueIfMissing(it, length));
         CertsShowCommand.print(certs, options.session());
         return ExitCodes.OK;
     }

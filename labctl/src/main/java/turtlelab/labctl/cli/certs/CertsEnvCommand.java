@@ -18,12 +18,10 @@ import turtlelab.labctl.provider.ClientVariables;
         description = "For a shell: eval \"$(labctl certs env)\"",
         footer = {"%nExamples:", "  labctl certs env", "  labctl certs env alice"})
 final class CertsEnvCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "USER",
-            description = "The user whose certificate to use (root).")
+    @Parameters(arity = "0..1", paramLabel = "USER", description = "The user whose certificate to use (root).")
     private String user = "root";
 
     @Override

@@ -23,15 +23,13 @@ import turtlelab.labctl.lab.action.LabCertificates;
             "  labctl certs invalidate turtle1-server --as other-host"
         })
 final class CertsInvalidateCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(arity = "1..*", paramLabel = "NAME", description = CertsCommand.NAMES)
     private List<String> names = List.of();
 
-    @Option(
-            names = "--as",
-            paramLabel = "FLAW",
-            description = "${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+    @Option(names = "--as", paramLabel = "FLAW", description = "${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
     private CertDefect defect = CertDefect.EXPIRED;
 
     @Override
@@ -41,14 +39,9 @@ final class CertsInvalidateCommand implements Callable<Integer> {
         var subjects = certs.named(names);
         if (defect == CertDefect.OTHER_HOST
                 && subjects.stream().anyMatch(it -> it.hosts().isEmpty())) {
-            throw OptionValues.invalid(
-                    "--as other-host: a client's certificate names no host; name a node");
+            throw OptionValues.invalid("--as other-host: a client's certificate names no host; name a node");
         }
         return CertsCommand.change(
-                options,
-                certs,
-                subjects,
-                it -> lab.authority().invalidate(it, defect),
-                "invalidated (" + defect + ")");
+                options, certs, subjects, it -> lab.authority().invalidate(it, defect), "invalidated (" + defect + ")");
     }
 }

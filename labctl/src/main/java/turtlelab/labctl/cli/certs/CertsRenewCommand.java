@@ -16,9 +16,11 @@ import turtlelab.labctl.lab.action.LabCertificates;
         description = "Without names: all that were not revoked.",
         footer = {"%nExamples:", "  labctl certs renew", "  labctl certs renew turtle2 --days 30"})
 final class CertsRenewCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Mixin private final ValidityOption validity = new ValidityOption();
+    @Mixin
+    private final ValidityOption validity = new ValidityOption();
 
     @Parameters(arity = "0..*", paramLabel = "NAME", description = CertsCommand.NAMES)
     private List<String> names = List.of();
@@ -27,17 +29,12 @@ final class CertsRenewCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var lab = options.planned(Optional.empty());
         var certs = new LabCertificates(lab);
-        var subjects =
-                names.isEmpty()
-                        ? certs.subjects().stream()
-                                .filter(it -> !lab.authority().hasRevoked(it))
-                                .toList()
-                        : certs.named(names);
+        var subjects = names.isEmpty()
+                ? certs.subjects().stream()
+                        .filter(it -> !lab.authority().hasRevoked(it))
+                        .toList()
+                : certs.named(names);
         return CertsCommand.change(
-                options,
-                certs,
-                subjects,
-                it -> lab.authority().renew(it, validity.duration()),
-                "renewed");
+                options, certs, subjects, it -> lab.authority().renew(it, validity.duration()), "renewed");
     }
 }

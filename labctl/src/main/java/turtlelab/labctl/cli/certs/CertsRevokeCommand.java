@@ -16,7 +16,8 @@ import turtlelab.labctl.lab.action.LabCertificates;
         description = "`labctl certs renew NAME` issues a new one, with a new key.",
         footer = {"%nExamples:", "  labctl certs revoke alice"})
 final class CertsRevokeCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(arity = "1..*", paramLabel = "NAME", description = CertsCommand.NAMES)
     private List<String> names = List.of();
@@ -25,7 +26,6 @@ final class CertsRevokeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var lab = options.planned(Optional.empty());
         var certs = new LabCertificates(lab);
-        return CertsCommand.change(
-                options, certs, certs.named(names), lab.authority()::revoke, "revoked");
+        return CertsCommand.change(options, certs, certs.named(names), lab.authority()::revoke, "revoked");
     }
 }

@@ -26,7 +26,8 @@ import turtlelab.labctl.render.TerminalTable;
         description = "Node certificates are read from the nodes.",
         footer = {"%nExamples:", "  labctl certs show", "  labctl certs show --json"})
 final class CertsShowCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -50,10 +51,8 @@ final class CertsShowCommand implements Callable<Integer> {
                     it.subject().name(),
                     state(it),
                     it.info()
-                            .map(
-                                    one ->
-                                            LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC)
-                                                    .toString())
+                            .map(one -> LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC)
+                                    .toString())
                             .orElse("-"),
                     String.valueOf(it.daysLeft()),
                     it.info().map(CertsShowCommand::issuedTo).orElse("-"));
@@ -61,7 +60,8 @@ final class CertsShowCommand implements Callable<Integer> {
         table.lines(session.terminal().width()).forEach(session.streams().out()::println);
         session.streams()
                 .out()
-                .println("NAME.pem and NAME.key are in " + certs.lab().authority().folder());
+                .println("NAME.pem and NAME.key are in "
+                        + certs.lab().authority().folder());
     }
 
     private static String state(CertStatus it) {
@@ -77,16 +77,11 @@ final class CertsShowCommand implements Callable<Integer> {
         var all = JsonNodeFactory.instance.arrayNode();
         for (var it : inspections) {
             var one = all.addObject().put("name", it.subject().name()).put("state", state(it));
-            it.info()
-                    .ifPresent(
-                            info -> {
-                                one.put("expires", info.notAfter().toString())
-                                        .put("commonName", info.commonName());
-                                one.put(
-                                        "serial",
-                                        info.certificate().getSerialNumber().toString(16));
-                                info.hosts().forEach(one.putArray("hosts")::add);
-                            });
+            it.info().ifPresent(info -> {
+                one.put("expires", info.notAfter().toString()).put("commonName", info.commonName());
+                one.put("serial", info.certificate().getSerialNumber().toString(16));
+                info.hosts().forEach(one.putArray("hosts")::add);
+            });
         }
         return Json.pretty(all);
     }

@@ -12,9 +12,8 @@ import turtlelab.labctl.compare.MemberAddComparison;
 @Command(
         name = "add",
         header = "Grow from one node to two: as a voter, and as a learner first.",
-        description =
-                "A voter counts toward the quorum as soon as it is added: writes stop until its"
-                        + " daemon runs. A learner counts only after it has caught up.",
+        description = "A voter counts toward the quorum as soon as it is added: writes stop until its"
+                + " daemon runs. A learner counts only after it has caught up.",
         footer = {
             "%nExamples:",
             "  labctl compare add",
@@ -23,7 +22,8 @@ import turtlelab.labctl.compare.MemberAddComparison;
         })
 final class CompareAddCommand implements Callable<Integer> {
 
-    @Mixin private final CompareOptions options = new CompareOptions();
+    @Mixin
+    private final CompareOptions options = new CompareOptions();
 
     @Option(
             names = "--start-delay",
@@ -35,9 +35,7 @@ final class CompareAddCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var delay = OptionValues.duration("--start-delay", startDelay);
-        options.print(
-                (engine, heap, progress) ->
-                        new MemberAddComparison(engine, heap, delay, progress).run());
+        options.print((engine, heap, progress) -> new MemberAddComparison(engine, heap, delay, progress).run());
         return ExitCodes.OK;
     }
 }

@@ -39,8 +39,7 @@ final class CompareOptions {
 
     /** A task that runs a comparison and reports its progress. */
     interface Task {
-        ComparisonReport run(Engine engine, String heap, ProgressReporter progress)
-                throws InterruptedException;
+        ComparisonReport run(Engine engine, String heap, ProgressReporter progress) throws InterruptedException;
     }
 
     /** Runs the comparison and prints it. */
@@ -59,9 +58,7 @@ final class CompareOptions {
         if (json) {
             out.println(comparison.json());
         } else {
-            comparison
-                    .lines(Math.min(session.terminal().width(), MAX_COLUMNS))
-                    .forEach(out::println);
+            comparison.lines(Math.min(session.terminal().width(), MAX_COLUMNS)).forEach(out::println);
         }
     }
 }

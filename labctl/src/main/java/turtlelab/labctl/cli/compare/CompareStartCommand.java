@@ -12,9 +12,8 @@ import turtlelab.labctl.compare.StartupComparison;
 @Command(
         name = "start",
         header = "Bootstrap a cluster: all nodes at once, and one after the other.",
-        description =
-                "Reports the time to the first leader, from the first start and from the start that"
-                        + " completed a quorum. No write succeeds until then.",
+        description = "Reports the time to the first leader, from the first start and from the start that"
+                + " completed a quorum. No write succeeds until then.",
         footer = {
             "%nExamples:",
             "  labctl compare start",
@@ -23,7 +22,8 @@ import turtlelab.labctl.compare.StartupComparison;
         })
 final class CompareStartCommand implements Callable<Integer> {
 
-    @Mixin private final CompareOptions options = new CompareOptions();
+    @Mixin
+    private final CompareOptions options = new CompareOptions();
 
     @Option(
             names = "--stagger",
@@ -45,9 +45,7 @@ final class CompareStartCommand implements Callable<Integer> {
         if (nodes != 3 && nodes != 5 && nodes != 7) {
             throw OptionValues.invalid("--nodes %d: use 3, 5 or 7".formatted(nodes));
         }
-        options.print(
-                (engine, heap, progress) ->
-                        new StartupComparison(engine, heap, nodes, pause, progress).run());
+        options.print((engine, heap, progress) -> new StartupComparison(engine, heap, nodes, pause, progress).run());
         return ExitCodes.OK;
     }
 }

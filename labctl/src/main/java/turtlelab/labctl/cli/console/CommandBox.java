@@ -52,9 +52,7 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
     /** Runs each line once the one before it has succeeded. */
     public synchronized void runInOrder(List<String> lines) {
         if (running.size() >= MAX_RUNNING) {
-            log.add(
-                    "failure",
-                    "Refused: %d commands are running. Cancel one of them.".formatted(MAX_RUNNING));
+            log.add("failure", "Refused: %d commands are running. Cancel one of them.".formatted(MAX_RUNNING));
             return;
         }
         var thread = Thread.ofPlatform().daemon().name("command-box").unstarted(() -> work(lines));
@@ -65,9 +63,8 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
 
     private void work(List<String> lines) {
         var self = Thread.currentThread();
-        var deadline =
-                new CompletableFuture<Boolean>()
-                        .completeOnTimeout(true, MAX_DURATION.toMillis(), TimeUnit.MILLISECONDS);
+        var deadline = new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, MAX_DURATION.toMillis(), TimeUnit.MILLISECONDS);
         var _ = deadline.thenRun(self::interrupt);
         try {
             var _ = lines.stream().allMatch(this::execute);
@@ -89,9 +86,7 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
             exit = ExitCodes.INTERRUPTED;
         }
         if (exit != ExitCodes.OK) {
-            log.add(
-                    "failure",
-                    exit == ExitCodes.INTERRUPTED ? "Cancelled: " + line : "Exit code " + exit);
+            log.add("failure", exit == ExitCodes.INTERRUPTED ? "Cancelled: " + line : "Exit code " + exit);
         }
         return exit == ExitCodes.OK;
     }
@@ -105,22 +100,14 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
 
     @Override
     public List<String> complete(String line) {
-        var values =
-                new ArrayList<>(
-                        BuiltInLessons.of(options.session().context().programLocator()).names());
+        var values = new ArrayList<>(
+                BuiltInLessons.of(options.session().context().programLocator()).names());
         values.removeIf(_ -> !line.contains("lesson start"));
         options.find()
-                .ifPresent(
-                        lab ->
-                                lab.lab()
-                                        .nodes()
-                                        .forEach(
-                                                it ->
-                                                        values.addAll(
-                                                                List.of(
-                                                                        it.name(),
-                                                                        lab.endpoint(it),
-                                                                        lab.urls(it).peer()))));
+                .ifPresent(lab -> lab.lab()
+                        .nodes()
+                        .forEach(it -> values.addAll(List.of(
+                                it.name(), lab.endpoint(it), lab.urls(it).peer()))));
         return new CommandCompleter(values).complete(line);
     }
 

@@ -14,34 +14,30 @@ record CommandCompleter(List<String> values) {
 
     /** The words that begin like the line's last, which is empty after a space. */
     List<String> complete(String line) {
-        var words =
-                List.of(
-                        line.stripLeading()
-                                .replaceFirst("^(labctl ctl|etcdutl) ", "etcdctl ")
-                                .split(" +", -1));
+        var words = List.of(line.stripLeading()
+                .replaceFirst("^(labctl ctl|etcdutl) ", "etcdctl ")
+                .split(" +", -1));
         var begun = words.getLast();
         var before = words.subList(0, words.size() - 1);
         var candidates = new TreeSet<>(before.isEmpty() ? PROGRAMS : List.<String>of());
-        CommandRule.ALL.forEach(
-                (name, rule) -> {
-                    var own = List.of(SeatPolicy.typedName(name).split(" ", -1));
-                    // Flags and their values may stand between the words of a command.
-                    var typed =
-                            before.stream()
-                                    .filter(it -> isCommandWord(it, before.getFirst()))
-                                    .toList();
-                    if (!rule.isAllowed() || before.isEmpty()) {
-                        return;
-                    }
-                    if (own.size() > typed.size() && own.subList(0, typed.size()).equals(typed)) {
-                        candidates.addAll(
-                                begun.startsWith("-") && typed.size() == 1
-                                        ? List.of("--endpoints")
-                                        : List.of(own.get(typed.size())));
-                    } else if (Collections.indexOfSubList(typed, own) == 0) {
-                        candidates.addAll(begun.startsWith("-") ? rule.allowedFlags() : List.of());
-                    }
-                });
+        CommandRule.ALL.forEach((name, rule) -> {
+            var own = List.of(SeatPolicy.typedName(name).split(" ", -1));
+            // Flags and their values may stand between the words of a command.
+            var typed = before.stream()
+                    .filter(it -> isCommandWord(it, before.getFirst()))
+                    .toList();
+            if (!rule.isAllowed() || before.isEmpty()) {
+                return;
+            }
+            if (own.size() > typed.size() && own.subList(0, typed.size()).equals(typed)) {
+                candidates.addAll(
+                        begun.startsWith("-") && typed.size() == 1
+                                ? List.of("--endpoints")
+                                : List.of(own.get(typed.size())));
+            } else if (Collections.indexOfSubList(typed, own) == 0) {
+                candidates.addAll(begun.startsWith("-") ? rule.allowedFlags() : List.of());
+            }
+        });
         if (before.equals(List.of("labctl"))) {
             candidates.add("ctl");
         }

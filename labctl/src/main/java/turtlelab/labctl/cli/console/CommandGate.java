@@ -12,6 +12,5 @@ public interface CommandGate {
      *
      * @param startsNodes whether it keeps the machine busy for a while
      */
-    int pass(ParsedCommand parsed, boolean startsNodes, IntSupplier command)
-            throws InterruptedException;
+    int pass(ParsedCommand parsed, boolean startsNodes, IntSupplier command) throws InterruptedException;
 }

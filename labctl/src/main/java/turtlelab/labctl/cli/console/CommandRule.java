@@ -31,17 +31,17 @@ record CommandRule(
     static final Map<String, CommandRule> ALL = load();
 
     private static Map<String, CommandRule> load() {
-        try (var file =
-                Objects.requireNonNull(CommandRule.class.getResourceAsStream("seat-policy.txt"))) {
+        try (var file = Objects.requireNonNull(CommandRule.class.getResourceAsStream("seat-policy.txt"))) {
             var rules = new LinkedHashMap<String, CommandRule>();
             var shared = List.of("", "");
-            for (var line :
-                    new String(file.readAllBytes(), UTF_8)
-                            .replace("\n    ", " ")
-                            .lines()
-                            .filter(it -> !it.isBlank() && !it.startsWith("#"))
-                            .toList()) {
-                var cells = Stream.of((line + "||").split("\\|", -1)).map(String::strip).toList();
+            for (var line : new String(file.readAllBytes(), UTF_8)
+                    .replace("\n    ", " ")
+                    .lines()
+                    .filter(it -> !it.isBlank() && !it.startsWith("#"))
+                    .toList()) {
+                var cells = Stream.of((line + "||").split("\\|", -1))
+                        .map(String::strip)
+                        .toList();
                 if (line.startsWith("[")) {
                     shared = List.of(cells.getFirst().replaceAll("[\\[\\]]", ""), cells.get(1));
                     continue;
@@ -68,13 +68,11 @@ record CommandRule(
                 required.add(parts[0]);
             }
         }
-        var positions =
-                Stream.of(operands.replace("...", "").split(" ", -1))
-                        .filter(it -> !it.isEmpty())
-                        .map(CommandRule::rule)
-                        .toList();
-        return new CommandRule(
-                !operands.equals("no"), positions, operands.endsWith("..."), rules, required);
+        var positions = Stream.of(operands.replace("...", "").split(" ", -1))
+                .filter(it -> !it.isEmpty())
+                .map(CommandRule::rule)
+                .toList();
+        return new CommandRule(!operands.equals("no"), positions, operands.endsWith("..."), rules, required);
     }
 
     private static ValueRule rule(String name) {
@@ -82,9 +80,7 @@ record CommandRule(
     }
 
     ValueRule ofOperand(int index) {
-        return index < operands.size()
-                ? operands.get(index)
-                : repeatsLast ? operands.getLast() : ValueRule.NO;
+        return index < operands.size() ? operands.get(index) : repeatsLast ? operands.getLast() : ValueRule.NO;
     }
 
     ValueRule ofFlag(String name) {

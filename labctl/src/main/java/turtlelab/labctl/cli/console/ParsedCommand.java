@@ -26,8 +26,7 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
      *
      * @throws RefusedLineException if they are wrong
      */
-    static ParsedCommand parse(
-            List<String> args, Map<String, String> environment, CommandInterpreter labctl) {
+    static ParsedCommand parse(List<String> args, Map<String, String> environment, CommandInterpreter labctl) {
         var rest = new ArrayList<>(args.subList(1, args.size()));
         try {
             return switch (args.getFirst()) {
@@ -38,8 +37,7 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
                     yield of(EtcdctlLine.parse(rest, environment));
                 }
                 case "etcdctl" -> of(EtcdctlLine.parse(rest, environment));
-                case "etcdutl" ->
-                        ofEtcdutl(of(EtcdctlLine.parse(rest, Map.of("ETCDCTL_API", "3"))));
+                case "etcdutl" -> ofEtcdutl(of(EtcdctlLine.parse(rest, Map.of("ETCDCTL_API", "3"))));
                 default -> of(labctl.parse(args));
             };
         } catch (GoFlagException | CtlException | CommandLine.ParameterException e) {
@@ -55,8 +53,7 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
 
     private static ParsedCommand ofEtcdutl(ParsedCommand command) {
         if (!command.name.matches("v3 (snapshot (status|restore)|version|help)")) {
-            throw new RefusedLineException(
-                    "etcdutl can run `snapshot status` and `snapshot restore` here");
+            throw new RefusedLineException("etcdutl can run `snapshot status` and `snapshot restore` here");
         }
         return command;
     }
@@ -69,8 +66,7 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
         for (var level = root; level != null; level = level.subcommand()) {
             name = level.commandSpec().qualifiedName();
             for (var option : level.matchedOptionsSet()) {
-                flags.computeIfAbsent(nameOf(option), _ -> new ArrayList<>())
-                        .addAll(option.originalStringValues());
+                flags.computeIfAbsent(nameOf(option), _ -> new ArrayList<>()).addAll(option.originalStringValues());
             }
             level.matchedPositionalsSet().forEach(it -> operands.addAll(it.originalStringValues()));
             operands.addAll(level.unmatched());

@@ -20,8 +20,7 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
     Allowed check(List<String> typed, String input) {
         // labctl takes these out wherever they stand, which would shift the checked words.
         if (typed.stream().anyMatch(it -> it.matches("(?s)--(seat|lab)(=.*)?"))) {
-            throw new RefusedLineException(
-                    "--seat and --lab are not allowed here: commands act on your own lab");
+            throw new RefusedLineException("--seat and --lab are not allowed here: commands act on your own lab");
         }
         var args = resolveFiles(typed);
         var command = parser.apply(args); // what is checked is what runs
@@ -29,18 +28,13 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
         command.flags().keySet().forEach(it -> checkFlag(command, rule, it));
         for (var flag : rule.required()) {
             if (!command.flags().containsKey(flag)) {
-                throw new RefusedLineException(
-                        "`%s` needs --%s here".formatted(typedName(command.name()), flag));
+                throw new RefusedLineException("`%s` needs --%s here".formatted(typedName(command.name()), flag));
             }
         }
         for (int i = 0; i < command.operands().size(); i++) {
             var operand = command.operands().get(i);
             rule.ofOperand(i)
-                    .check(
-                            "the argument '%s' of `%s`"
-                                    .formatted(operand, typedName(command.name())),
-                            operand,
-                            scope);
+                    .check("the argument '%s' of `%s`".formatted(operand, typedName(command.name())), operand, scope);
         }
         if (input.contains("\\")) {
             throw new RefusedLineException("the only escape in a command's input is \\n");
@@ -54,12 +48,8 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
 
     private void checkFlag(ParsedCommand command, CommandRule rule, String flag) {
         if (rule.ofFlag(flag) == ValueRule.NO) {
-            throw new RefusedLineException(
-                    "--%s is not allowed here. `%s` may have: %s"
-                            .formatted(
-                                    flag,
-                                    typedName(command.name()),
-                                    String.join(" ", rule.allowedFlags())));
+            throw new RefusedLineException("--%s is not allowed here. `%s` may have: %s"
+                    .formatted(flag, typedName(command.name()), String.join(" ", rule.allowedFlags())));
         }
         command.flags()
                 .getOrDefault(flag, List.of())
@@ -70,15 +60,11 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
         var rule = CommandRule.ALL.get(command.name());
         if (rule == null || !rule.isAllowed()) {
             var program = typedName(command.name()).split(" ", -1)[0];
-            throw new RefusedLineException(
-                    "`%s` could reach beyond your lab. %s may run: %s"
-                            .formatted(
-                                    typedName(command.name()),
-                                    program,
-                                    String.join(
-                                            ", ",
-                                            new CommandCompleter(List.of())
-                                                    .complete(program + " "))));
+            throw new RefusedLineException("`%s` could reach beyond your lab. %s may run: %s"
+                    .formatted(
+                            typedName(command.name()),
+                            program,
+                            String.join(", ", new CommandCompleter(List.of()).complete(program + " "))));
         }
         return rule;
     }

@@ -46,31 +46,27 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
     /** Runs a typed line, and returns its exit code. A refusal is printed. */
     int run(String line, PrintStream out) throws InterruptedException {
         var api = API.matcher(line);
-        var variables =
-                api.matches() ? Map.of("ETCDCTL_API", api.group(1)) : Map.<String, String>of();
-        return guard(
-                out,
-                () ->
-                        switch (LessonLineParser.ofTyped(api.matches() ? api.group(2) : line)) {
-                            case LessonLine.HttpGet(var url, var filter) -> {
-                                var tools = tools();
-                                ValueRule.ADDRESS.check("curl", url, tools.scope());
-                                tools.get(url.contains("://") ? url : "http://" + url)
-                                        .lines()
-                                        .filter(it -> it.contains(filter))
-                                        .forEach(out::println);
-                                yield ExitCodes.OK;
-                            }
-                            case LessonLine.Timed(var run) -> {
-                                var time = options.session().context().time();
-                                long began = time.nanos();
-                                int exit = execute(run, variables, out);
-                                out.println("real " + time.since(began).toMillis() + " ms");
-                                yield exit;
-                            }
-                            case LessonLine.Run run -> execute(run, variables, out);
-                            default -> throw new IllegalStateException("a typed line is a command");
-                        });
+        var variables = api.matches() ? Map.of("ETCDCTL_API", api.group(1)) : Map.<String, String>of();
+        return guard(out, () -> switch (LessonLineParser.ofTyped(api.matches() ? api.group(2) : line)) {
+            case LessonLine.HttpGet(var url, var filter) -> {
+                var tools = tools();
+                ValueRule.ADDRESS.check("curl", url, tools.scope());
+                tools.get(url.contains("://") ? url : "http://" + url)
+                        .lines()
+                        .filter(it -> it.contains(filter))
+                        .forEach(out::println);
+                yield ExitCodes.OK;
+            }
+            case LessonLine.Timed(var run) -> {
+                var time = options.session().context().time();
+                long began = time.nanos();
+                int exit = execute(run, variables, out);
+                out.println("real " + time.since(began).toMillis() + " ms");
+                yield exit;
+            }
+            case LessonLine.Run run -> execute(run, variables, out);
+            default -> throw new IllegalStateException("a typed line is a command");
+        });
     }
 
     /** Runs the labctl command of a page's button under the same policy. */
@@ -105,16 +101,11 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
             throws IOException, InterruptedException {
         var tools = tools();
         if (run.command().equals("kubectl")) {
-            return runReal(
-                    new ParsedCommand("kubectl", Map.of(), List.of()),
-                    run.args(),
-                    run.input(),
-                    out);
+            return runReal(new ParsedCommand("kubectl", Map.of(), List.of()), run.args(), run.input(), out);
         }
         var scope = tools.scope();
-        var allowed =
-                new SeatPolicy(scope, it -> ParsedCommand.parse(it, variables, options.invoker()))
-                        .check(run.args(), run.input());
+        var allowed = new SeatPolicy(scope, it -> ParsedCommand.parse(it, variables, options.invoker()))
+                .check(run.args(), run.input());
         var command = allowed.command();
         var args = allowed.args();
         var lab = options.find();
@@ -125,17 +116,12 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
         if (command.name().matches("v3 snapshot (status|restore)") && tools.hasRealEtcdutl()) {
             return runReal(command, toEtcdutl(command), "", out);
         }
-        boolean needsEndpoints =
-                run.command().equals("etcdctl")
-                        && Collections.disjoint(command.flags().keySet(), ENDPOINT_FLAGS);
+        boolean needsEndpoints = run.command().equals("etcdctl")
+                && Collections.disjoint(command.flags().keySet(), ENDPOINT_FLAGS);
         var session = session(run.input(), variables, out, lab.filter(_ -> needsEndpoints));
-        boolean startsNodes =
-                command.name().matches(STARTS_NODES)
-                        || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
-        return gate.pass(
-                command,
-                startsNodes,
-                () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));
+        boolean startsNodes = command.name().matches(STARTS_NODES)
+                || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
+        return gate.pass(command, startsNodes, () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));
     }
 
     private int call(SeatPolicy.Allowed allowed, CliSession session) {
@@ -154,8 +140,7 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
         if (lab.isPresent()
                 && command.name().equals("labctl add")
                 && lab.get().lab().nodes().size() >= ValueRule.MAX_NODES) {
-            throw new RefusedLineException(
-                    "a lab has at most " + ValueRule.MAX_NODES + " nodes here");
+            throw new RefusedLineException("a lab has at most " + ValueRule.MAX_NODES + " nodes here");
         }
         if (lab.isPresent()
                 && lab.get().driver() instanceof MachineDriver
@@ -167,7 +152,8 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
 
     /** Rebuilt from what was checked, since another parser reads it. */
     private static List<String> toEtcdutl(ParsedCommand command) {
-        var args = new ArrayList<>(List.of(command.name().replace("v3", "etcdutl").split(" ", -1)));
+        var args =
+                new ArrayList<>(List.of(command.name().replace("v3", "etcdutl").split(" ", -1)));
         args.addAll(command.operands());
         command.flags().forEach((name, values) -> args.add("--" + name + "=" + values.getLast()));
         return args;
@@ -175,38 +161,28 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
 
     /** The variables of the user who runs the server may name another cluster. */
     private CliSession session(
-            String input,
-            Map<String, String> variables,
-            PrintStream out,
-            Optional<LiveLab> endpointsOf) {
+            String input, Map<String, String> variables, PrintStream out, Optional<LiveLab> endpointsOf) {
         var environment = new HashMap<>(options.session().environment());
-        environment
-                .keySet()
-                .removeIf(it -> it.matches("ETCD(CTL)?_.*") && !it.endsWith("_TIMEOUT"));
+        environment.keySet().removeIf(it -> it.matches("ETCD(CTL)?_.*") && !it.endsWith("_TIMEOUT"));
         environment.putAll(variables);
         environment.put(ToolInstaller.CONSENT, "no");
         endpointsOf.ifPresent(it -> environment.put("ETCDCTL_ENDPOINTS", it.endpoints()));
         return options.session()
-                .with(
-                        new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out),
-                        Terminal.none())
+                .with(new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out), Terminal.none())
                 .with(environment)
                 .in(options.folder().path().resolveSibling(""));
     }
 
     private int runReal(ParsedCommand command, List<String> args, String input, PrintStream out)
             throws InterruptedException {
-        return gate.pass(
-                command,
-                false,
-                () -> {
-                    try {
-                        var result = tools().runReal(args, input);
-                        result.output().lines().forEach(out::println);
-                        return result.exit();
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        return gate.pass(command, false, () -> {
+            try {
+                var result = tools().runReal(args, input);
+                result.output().lines().forEach(out::println);
+                return result.exit();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 }

@@ -38,20 +38,19 @@ enum ValueRule {
 
     static final int MAX_NODES = 6;
 
-    private static final List<String> SETTINGS =
-            List.of(
-                    "auto-compaction-mode",
-                    "auto-compaction-retention",
-                    "election-timeout",
-                    "enable-v2",
-                    "heartbeat-interval",
-                    "log-level",
-                    "max-learners",
-                    "max-txn-ops",
-                    "pre-vote",
-                    "quota-backend-bytes",
-                    "snapshot-count",
-                    "strict-reconfig-check");
+    private static final List<String> SETTINGS = List.of(
+            "auto-compaction-mode",
+            "auto-compaction-retention",
+            "election-timeout",
+            "enable-v2",
+            "heartbeat-interval",
+            "log-level",
+            "max-learners",
+            "max-txn-ops",
+            "pre-vote",
+            "quota-backend-bytes",
+            "snapshot-count",
+            "strict-reconfig-check");
     private static final Pattern URL = Pattern.compile("[a-zA-Z]*://[^,\\s]*");
 
     /** Throws {@link RefusedLineException} unless the value of this flag or operand is allowed. */
@@ -60,44 +59,34 @@ enum ValueRule {
             case NO -> throw new RefusedLineException(what + " is not allowed here");
             case ANY -> {}
             case WORD ->
-                    require(
-                            value.matches("[/|]|([\\w+-][\\w.,@%+-]*)?"),
-                            what + " takes a plain word here, and no path or URL");
+                require(
+                        value.matches("[/|]|([\\w+-][\\w.,@%+-]*)?"),
+                        what + " takes a plain word here, and no path or URL");
             case KEY ->
-                    require(
-                            !value.replaceAll("[\"']", "").matches("(?s).*/(_mgmt|_lab)/.*"),
-                            "the keys of automatic clustering are changed with `labctl auto` here");
-            case VALUE ->
-                    URL.matcher(value)
-                            .results()
-                            .forEach(it -> ADDRESS.check(what, it.group(), scope));
-            case COUNT ->
-                    require(
-                            value.matches("[0-" + MAX_NODES + "]"),
-                            what + " is at most " + MAX_NODES + " here");
+                require(
+                        !value.replaceAll("[\"']", "").matches("(?s).*/(_mgmt|_lab)/.*"),
+                        "the keys of automatic clustering are changed with `labctl auto` here");
+            case VALUE -> URL.matcher(value).results().forEach(it -> ADDRESS.check(what, it.group(), scope));
+            case COUNT -> require(value.matches("[0-" + MAX_NODES + "]"), what + " is at most " + MAX_NODES + " here");
             case BRIEF -> require(isBrief(value), what + " is a duration of at most 5m here");
-            case SCRIPT ->
-                    require(value.matches("[a-z0-9,-]+"), what + " can only be built in here");
+            case SCRIPT -> require(value.matches("[a-z0-9,-]+"), what + " can only be built in here");
             case MEMBERS -> ADDRESS.check(what, value.replaceAll("(^|,)[\\w.-]+=", "$1"), scope);
             case ADDRESS ->
-                    explain(
-                            () -> checkAddresses(value, scope),
-                            "'%s' is not an address of your lab with its port: see `labctl config`"
-                                    .formatted(value));
+                explain(
+                        () -> checkAddresses(value, scope),
+                        "'%s' is not an address of your lab with its port: see `labctl config`".formatted(value));
             case FILE ->
-                    explain(
-                            () -> scope.checkFile(value),
-                            "'%s' is outside your folder: use a plain name, such as backup.db"
-                                    .formatted(value));
+                explain(
+                        () -> scope.checkFile(value),
+                        "'%s' is outside your folder: use a plain name, such as backup.db".formatted(value));
             case CERTIFICATE ->
-                    explain(
-                            () -> scope.checkCertificate(value),
-                            "'%s' is not a certificate of your lab: they are in %s"
-                                    .formatted(value, scope.certs()));
+                explain(
+                        () -> scope.checkCertificate(value),
+                        "'%s' is not a certificate of your lab: they are in %s".formatted(value, scope.certs()));
             case BINARY ->
-                    require(
-                            !value.isEmpty() && value.equals(scope.newerEtcd()),
-                            what + " can only be the etcd that the lesson names");
+                require(
+                        !value.isEmpty() && value.equals(scope.newerEtcd()),
+                        what + " can only be the etcd that the lesson names");
             case SETTING -> checkSetting(what, value);
         }
     }

@@ -17,9 +17,8 @@ import turtlelab.labctl.cli.support.SessionMixin;
 @Command(
         name = "new",
         header = "Ask a discovery service for a new token and print its URL.",
-        description =
-                "Works with labctl's own service, a turtled (which also serves /new), or any other"
-                        + " service that implements etcd's discovery protocol.",
+        description = "Works with labctl's own service, a turtled (which also serves /new), or any other"
+                + " service that implements etcd's discovery protocol.",
         footer = {
             "%nExamples:",
             "  labctl discovery new --size 5",
@@ -29,7 +28,8 @@ final class DiscoveryNewCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Option(
             names = "--server",
@@ -52,9 +52,7 @@ final class DiscoveryNewCommand implements Callable<Integer> {
             var reply = SimpleHttp.send(SimpleHttp.Request.get(url), TIMEOUT);
             if (reply.status() != 200) {
                 throw new LabException(
-                        reply.status() < 500
-                                ? LabException.Kind.CONFIGURATION
-                                : LabException.Kind.UNAVAILABLE,
+                        reply.status() < 500 ? LabException.Kind.CONFIGURATION : LabException.Kind.UNAVAILABLE,
                         "%s returned %d: %s"
                                 .formatted(server, reply.status(), reply.body().strip()));
             }

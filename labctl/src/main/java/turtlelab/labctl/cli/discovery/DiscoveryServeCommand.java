@@ -30,7 +30,8 @@ final class DiscoveryServeCommand implements Callable<Integer> {
 
     static final String DEFAULT_ADDRESS = "127.0.0.1:8087";
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Option(
             names = "--listen",
@@ -59,10 +60,7 @@ final class DiscoveryServeCommand implements Callable<Integer> {
             description = "Fault: delay each response by this long.")
     private String delay = "0s";
 
-    @Option(
-            names = "--fail-every",
-            paramLabel = "N",
-            description = "Fault: fail every Nth request with status 500.")
+    @Option(names = "--fail-every", paramLabel = "N", description = "Fault: fail every Nth request with status 500.")
     private int failEvery;
 
     @Option(
@@ -75,19 +73,12 @@ final class DiscoveryServeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var time = run.session().context().time();
-        var settings =
-                new DiscoveryTokenStore.Settings(
-                        OptionValues.duration("--token-ttl", ttl),
-                        OptionValues.duration("--stale", stale));
+        var settings = new DiscoveryTokenStore.Settings(
+                OptionValues.duration("--token-ttl", ttl), OptionValues.duration("--stale", stale));
         OptionValues.atLeast(0, "--fail-every", failEvery);
         var faults = new Faults(OptionValues.duration("--delay", delay), failEvery);
-        try (var server =
-                DiscoveryServer.open(
-                        address(listen),
-                        advertise,
-                        new DiscoveryTokenStore(settings, time),
-                        faults,
-                        time)) {
+        try (var server = DiscoveryServer.open(
+                address(listen), advertise, new DiscoveryTokenStore(settings, time), faults, time)) {
             run.print(server.url());
             run.printErr("a new token: curl '%s/new?size=3'".formatted(server.url()));
             run.awaitInterrupt();

@@ -19,8 +19,11 @@ import turtlelab.labctl.render.TerminalTable;
         footer = {"%nExample:", "  labctl discovery show http://127.0.0.1:8087/0123..."})
 final class DiscoveryShowCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final TokenUrlArgument token = new TokenUrlArgument();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final TokenUrlArgument token = new TokenUrlArgument();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;

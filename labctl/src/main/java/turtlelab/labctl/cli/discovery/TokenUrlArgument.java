@@ -23,8 +23,7 @@ final class TokenUrlArgument {
         try {
             return DiscoveryUrl.parse(url);
         } catch (IllegalArgumentException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -19,9 +19,14 @@ import turtlelab.labctl.cli.support.SessionMixin;
         })
 final class DnsAddCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final DnsOptions options = new DnsOptions();
-    @Mixin private final DnsNodeOptions node = new DnsNodeOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final DnsOptions options = new DnsOptions();
+
+    @Mixin
+    private final DnsNodeOptions node = new DnsNodeOptions();
 
     @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its address.")
     private String address = "";

@@ -15,26 +15,26 @@ import turtlelab.labctl.dns.DnsConsistencyCheck;
 @Command(
         name = "check",
         header = "Compare the DNS records with the nodes they point to.",
-        description =
-                "A domain must point to one cluster and to all of its members. Finds split"
-                    + " bootstraps, stale and missing records, and nodes that do not respond. Exits"
-                    + " with 7 when something is wrong.",
+        description = "A domain must point to one cluster and to all of its members. Finds split"
+                + " bootstraps, stale and missing records, and nodes that do not respond. Exits"
+                + " with 7 when something is wrong.",
         footer = {"%nExample:", "  labctl dns check --domain lab.test"})
 final class DnsCheckCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final DnsOptions options = new DnsOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final DnsOptions options = new DnsOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     public Integer call() throws InterruptedException {
-        var findings =
-                new DnsConsistencyCheck(options.domain(), options.dns(Optional.empty()), TIMEOUT)
-                        .run();
+        var findings = new DnsConsistencyCheck(options.domain(), options.dns(Optional.empty()), TIMEOUT).run();
         if (json) {
             run.print(Json.write(findings));
         } else {

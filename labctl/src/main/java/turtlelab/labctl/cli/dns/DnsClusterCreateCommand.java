@@ -24,8 +24,8 @@ import turtlelab.labctl.lab.LiveLab;
         header = "Create and publish nodes, wait for every resolver, then start them.",
         description = {
             "Each node gets a unique name and three records. No daemon starts before every node's"
-                + " own resolver sees all records. When a step fails, everything is rolled back,"
-                + " records first.",
+                    + " own resolver sees all records. When a step fails, everything is rolled back,"
+                    + " records first.",
             "%n--one-by-one does it wrong on purpose: each node starts before the next is"
                     + " published, and `labctl doctor` names the resulting clusters."
         },
@@ -39,16 +39,19 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
     private static final String INTERRUPT_HINT =
             "`labctl down` removes what was created so far, including its DNS records.";
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final DnsOptions dns = new DnsOptions();
-    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
-    @Option(
-            names = "--size",
-            paramLabel = "N",
-            defaultValue = "3",
-            description = "Nodes (default: ${DEFAULT-VALUE}).")
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final DnsOptions dns = new DnsOptions();
+
+    @Mixin
+    private final TimeoutOption timeout = new TimeoutOption();
+
+    @Option(names = "--size", paramLabel = "N", defaultValue = "3", description = "Nodes (default: ${DEFAULT-VALUE}).")
     private int size;
 
     @Option(
@@ -58,9 +61,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
             description = "How long to wait for DNS (default: ${DEFAULT-VALUE}).")
     private long dnsTimeout = 600;
 
-    @Option(
-            names = "--one-by-one",
-            description = "Cause a split bootstrap: publish and start one by one.")
+    @Option(names = "--one-by-one", description = "Cause a split bootstrap: publish and start one by one.")
     private boolean oneByOne;
 
     @Option(
@@ -77,18 +78,17 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
             throw OptionValues.invalid("--size %d: use 1 to 7".formatted(size));
         }
         if (options.find().isPresent()) {
-            throw LabException.refused(
-                    "a lab already exists here: run `labctl down`, which removes its data");
+            throw LabException.refused("a lab already exists here: run `labctl down`, which removes its data");
         }
         var lab = withUniqueNames(options.planned(Optional.of(size)));
         var domain = new DnsCluster.Domain(dns.domain(), dns.server(), dns.ttl(), dns::dns);
-        var plan =
-                new DnsCluster.Plan(
-                        Duration.ofSeconds(dnsTimeout), timeout.limit(lab), oneByOne, rollback);
+        var plan = new DnsCluster.Plan(Duration.ofSeconds(dnsTimeout), timeout.limit(lab), oneByOne, rollback);
         try (var progress = run.session().progress(INTERRUPT_HINT)) {
             new DnsCluster(lab, dns.provider(run), domain, progress).create(plan);
         }
-        lab.lab().nodes().forEach(node -> run.print(node.name() + " " + lab.urls(node).client()));
+        lab.lab()
+                .nodes()
+                .forEach(node -> run.print(node.name() + " " + lab.urls(node).client()));
         return ExitCodes.OK;
     }
 

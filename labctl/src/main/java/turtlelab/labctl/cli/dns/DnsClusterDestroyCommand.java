@@ -15,17 +15,21 @@ import turtlelab.labctl.dns.StaleRecords;
 @Command(
         name = "destroy",
         header = "Remove the DNS records and the lab.",
-        description =
-                "Removes the records first, and then those that earlier clusters have left in the"
-                        + " domain. Safe to repeat.",
+        description = "Removes the records first, and then those that earlier clusters have left in the"
+                + " domain. Safe to repeat.",
         footer = {"%nExample:", "  labctl dns-cluster destroy --domain lab.test"})
 final class DnsClusterDestroyCommand implements Callable<Integer> {
 
     private static final String INTERRUPT_HINT = "`labctl dns-cluster destroy` continues.";
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final DnsOptions dns = new DnsOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final DnsOptions dns = new DnsOptions();
 
     @Override
     public Integer call() throws InterruptedException {

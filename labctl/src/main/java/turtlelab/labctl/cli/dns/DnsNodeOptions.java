@@ -28,9 +28,7 @@ final class DnsNodeOptions {
             description = "Its peer port (default: ${DEFAULT-VALUE}).")
     private int peerPort = 2380;
 
-    @Option(
-            names = "--ssl",
-            description = "Publish _etcd-server-ssl and _etcd-client-ssl, for a cluster with TLS.")
+    @Option(names = "--ssl", description = "Publish _etcd-server-ssl and _etcd-client-ssl, for a cluster with TLS.")
     private boolean secure;
 
     @Option(
@@ -46,18 +44,15 @@ final class DnsNodeOptions {
 
     List<Record> records(DnsOptions options, String address) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9-]{0,62}")) {
-            throw OptionValues.invalid(
-                    "'%s' is not a valid host name: use letters, digits, dashes".formatted(name));
+            throw OptionValues.invalid("'%s' is not a valid host name: use letters, digits, dashes".formatted(name));
         }
         if (!suffix.matches("[A-Za-z0-9-]{0,40}")) {
-            throw OptionValues.invalid(
-                    "--service-name '%s': use letters, digits, dashes".formatted(suffix));
+            throw OptionValues.invalid("--service-name '%s': use letters, digits, dashes".formatted(suffix));
         }
         try {
             var ports = new Ports(clientPort, peerPort);
             var services = new NodeRecords.Services(suffix, secure);
-            return new NodeRecords(options.domain(), services, ports, options.ttl())
-                    .of(name, address);
+            return new NodeRecords(options.domain(), services, ports, options.ttl()).of(name, address);
         } catch (IllegalArgumentException e) {
             throw OptionValues.invalid(String.valueOf(e.getMessage()));
         }

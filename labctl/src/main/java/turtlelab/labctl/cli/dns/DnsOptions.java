@@ -40,9 +40,8 @@ public final class DnsOptions {
             names = "--server",
             paramLabel = "HOST:PORT",
             defaultValue = DEFAULT_SERVER,
-            description =
-                    "The name server to query and update (default: ${DEFAULT-VALUE}); 'system' uses"
-                            + " this machine's resolver.")
+            description = "The name server to query and update (default: ${DEFAULT-VALUE}); 'system' uses"
+                    + " this machine's resolver.")
     private String server = DEFAULT_SERVER;
 
     @Option(
@@ -55,9 +54,8 @@ public final class DnsOptions {
             names = "--provider",
             paramLabel = "NAME",
             defaultValue = "server",
-            description =
-                    "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read"
-                            + " from LABCTL_DNS_TOKEN, or LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
+            description = "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read"
+                    + " from LABCTL_DNS_TOKEN, or LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
     private ProviderKind providerKind = ProviderKind.server;
 
     @Option(
@@ -104,15 +102,12 @@ public final class DnsOptions {
     public DnsProvider provider(SessionMixin run) {
         return switch (providerKind) {
             case server ->
-                    new Rfc2136Provider(
-                            OptionValues.address("--server", server),
-                            NodeRecords.name(domain()),
-                            tsig());
+                new Rfc2136Provider(OptionValues.address("--server", server), NodeRecords.name(domain()), tsig());
             case cloudflare ->
-                    CloudDnsProvider.open(
-                            account(run.session().environment()),
-                            domain(),
-                            run.session().context().time());
+                CloudDnsProvider.open(
+                        account(run.session().environment()),
+                        domain(),
+                        run.session().context().time());
         };
     }
 
@@ -124,9 +119,8 @@ public final class DnsOptions {
         var email = credential(environment, "LABCTL_DNS_EMAIL");
         var globalKey = credential(environment, "LABCTL_DNS_KEY");
         if (email.isEmpty() || globalKey.isEmpty()) {
-            throw OptionValues.invalid(
-                    "set LABCTL_DNS_TOKEN to an API token that may edit the zone's records, or"
-                            + " LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
+            throw OptionValues.invalid("set LABCTL_DNS_TOKEN to an API token that may edit the zone's records, or"
+                    + " LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
         }
         return new CloudDnsProvider.Account(api, email, globalKey);
     }
@@ -135,8 +129,7 @@ public final class DnsOptions {
     private static String credential(Map<String, String> environment, String variable) {
         var value = environment.getOrDefault(variable, "").strip();
         if (!value.matches("\\p{Graph}*")) {
-            throw OptionValues.invalid(
-                    variable + ": use printable ASCII characters without spaces");
+            throw OptionValues.invalid(variable + ": use printable ASCII characters without spaces");
         }
         return value;
     }

@@ -19,20 +19,20 @@ import turtlelab.labctl.cli.support.SessionMixin;
         footer = {"%nExample:", "  labctl dns records --domain lab.test"})
 final class DnsRecordsCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final DnsOptions options = new DnsOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final DnsOptions options = new DnsOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     public Integer call() {
-        var records =
-                options.provider(run).records().stream()
-                        .sorted(
-                                Comparator.comparingInt(Record::getType)
-                                        .thenComparing(Record::toString))
-                        .toList();
+        var records = options.provider(run).records().stream()
+                .sorted(Comparator.comparingInt(Record::getType).thenComparing(Record::toString))
+                .toList();
         if (json) {
             run.print(Json.write(records.stream().map(RecordJson::of).toList()));
         } else {

@@ -19,8 +19,11 @@ import turtlelab.labctl.dns.NodeRecords;
         footer = {"%nExample:", "  labctl dns rm turtle3 --domain lab.test"})
 final class DnsRemoveCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final DnsOptions options = new DnsOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final DnsOptions options = new DnsOptions();
 
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "The nodes' names.")
     private List<String> names = List.of();
@@ -31,13 +34,10 @@ final class DnsRemoveCommand implements Callable<Integer> {
         var present = provider.records();
         for (var name : names) {
             var host = NodeRecords.name(name + "." + options.domain());
-            var services =
-                    present.stream()
-                            .filter(
-                                    it ->
-                                            it instanceof SRVRecord service
-                                                    && service.getTarget().equals(host))
-                            .toList();
+            var services = present.stream()
+                    .filter(it -> it instanceof SRVRecord service
+                            && service.getTarget().equals(host))
+                    .toList();
             var hosts = present.stream().filter(it -> it.getName().equals(host)).toList();
             remove(provider, services);
             remove(provider, hosts);
@@ -46,8 +46,7 @@ final class DnsRemoveCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private static void remove(
-            turtlelab.labctl.dns.provider.DnsProvider provider, List<Record> records) {
+    private static void remove(turtlelab.labctl.dns.provider.DnsProvider provider, List<Record> records) {
         if (!records.isEmpty()) {
             provider.remove(records);
         }

@@ -36,7 +36,8 @@ import turtlelab.labctl.lab.LabFolder;
         })
 final class DnsServeCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Option(
             names = "--domain",
@@ -72,10 +73,7 @@ final class DnsServeCommand implements Callable<Integer> {
             description = "Fault: extra propagation delay for this client.")
     private Map<String, String> staleFor = Map.of();
 
-    @Option(
-            names = "--drop-every",
-            paramLabel = "N",
-            description = "Fault: drop every Nth request.")
+    @Option(names = "--drop-every", paramLabel = "N", description = "Fault: drop every Nth request.")
     private int dropEvery;
 
     @Option(
@@ -90,35 +88,22 @@ final class DnsServeCommand implements Callable<Integer> {
         OptionValues.atLeast(0, "--negative-ttl", negativeTtl);
         OptionValues.atLeast(0, "--drop-every", dropEvery);
         var stale = new HashMap<String, Duration>();
-        staleFor.forEach(
-                (client, text) -> stale.put(client, OptionValues.duration("--stale-for", text)));
-        var faults =
-                new DnsFaults(
-                        OptionValues.duration("--propagation", propagation),
-                        stale,
-                        dropEvery,
-                        OptionValues.duration("--delay", delay));
+        staleFor.forEach((client, text) -> stale.put(client, OptionValues.duration("--stale-for", text)));
+        var faults = new DnsFaults(
+                OptionValues.duration("--propagation", propagation),
+                stale,
+                dropEvery,
+                OptionValues.duration("--delay", delay));
         var time = run.session().context().time();
         var zone = new DnsZone(NodeRecords.name(domain), negativeTtl, time);
-        var store =
-                new FaultStore(
-                        new FaultDaemonProcess(
-                                LabFolder.beside(run.session().labFile(), run.session().seat())));
-        try (var server =
-                DnsServer.open(
-                        OptionValues.address("--listen", listen),
-                        zone,
-                        () -> withLabFaults(store, faults),
-                        time)) {
+        var store = new FaultStore(new FaultDaemonProcess(
+                LabFolder.beside(run.session().labFile(), run.session().seat())));
+        try (var server = DnsServer.open(
+                OptionValues.address("--listen", listen), zone, () -> withLabFaults(store, faults), time)) {
             var at = server.address();
             run.print("%s:%d".formatted(at.getAddress().getHostAddress(), at.getPort()));
-            run.printErr(
-                    "serving %s: dig @%s -p %d _etcd-server._tcp.%s SRV"
-                            .formatted(
-                                    domain,
-                                    at.getAddress().getHostAddress(),
-                                    at.getPort(),
-                                    domain));
+            run.printErr("serving %s: dig @%s -p %d _etcd-server._tcp.%s SRV"
+                    .formatted(domain, at.getAddress().getHostAddress(), at.getPort(), domain));
             run.awaitInterrupt();
         }
         return ExitCodes.OK;

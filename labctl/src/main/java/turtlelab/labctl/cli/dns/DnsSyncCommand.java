@@ -23,12 +23,11 @@ import turtlelab.labctl.dns.DnsSync;
 @Command(
         name = "sync",
         header = "Update DNS to match the cluster's membership.",
-        description =
-                "DNS is only read when a cluster starts, so nothing else keeps it up to date. Adds"
-                    + " addresses before SRV records; removes SRV records, waits for their TTL,"
-                    + " then removes addresses. The name server must not store its records in the"
-                    + " cluster they point to (CoreDNS's etcd, SkyDNS): after an outage neither"
-                    + " would find the other.",
+        description = "DNS is only read when a cluster starts, so nothing else keeps it up to date. Adds"
+                + " addresses before SRV records; removes SRV records, waits for their TTL,"
+                + " then removes addresses. The name server must not store its records in the"
+                + " cluster they point to (CoreDNS's etcd, SkyDNS): after an outage neither"
+                + " would find the other.",
         footer = {
             "%nExamples:",
             "  labctl dns sync --domain lab.test",
@@ -39,11 +38,17 @@ final class DnsSyncCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final DnsOptions options = new DnsOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
-    @Mixin private final EndpointsOption endpoints = new EndpointsOption();
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final DnsOptions options = new DnsOptions();
+
+    @Mixin
+    private final EndpointsOption endpoints = new EndpointsOption();
 
     @Option(names = "--watch", description = "Keep syncing until Ctrl-C.")
     private boolean watch;
@@ -110,7 +115,6 @@ final class DnsSyncCommand implements Callable<Integer> {
     }
 
     private static LabException failed(String why, Exception cause) {
-        return new LabException(
-                LabException.Kind.UNAVAILABLE, "cannot list the members: " + why, cause);
+        return new LabException(LabException.Kind.UNAVAILABLE, "cannot list the members: " + why, cause);
     }
 }

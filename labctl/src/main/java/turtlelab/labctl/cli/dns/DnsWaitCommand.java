@@ -20,10 +20,9 @@ import turtlelab.labctl.lab.LiveLab;
 @Command(
         name = "wait",
         header = "Wait until every node's own resolver sees all records.",
-        description =
-                "Queries from the address of each node of the lab, or from those given, since"
-                        + " resolvers may differ from this machine's view. Ready when both services"
-                        + " have exactly N targets and each has an address.",
+        description = "Queries from the address of each node of the lab, or from those given, since"
+                + " resolvers may differ from this machine's view. Ready when both services"
+                + " have exactly N targets and each has an address.",
         footer = {
             "%nExamples:",
             "  labctl dns wait --domain lab.test --expect 3",
@@ -31,15 +30,16 @@ import turtlelab.labctl.lab.LiveLab;
         })
 final class DnsWaitCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final LabOptions lab = new LabOptions();
-    @Mixin private final DnsOptions options = new DnsOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
-    @Option(
-            names = "--expect",
-            required = true,
-            paramLabel = "N",
-            description = "Number of SRV targets.")
+    @Mixin
+    private final LabOptions lab = new LabOptions();
+
+    @Mixin
+    private final DnsOptions options = new DnsOptions();
+
+    @Option(names = "--expect", required = true, paramLabel = "N", description = "Number of SRV targets.")
     private int expect;
 
     @Option(
@@ -67,13 +67,10 @@ final class DnsWaitCommand implements Callable<Integer> {
         OptionValues.atLeast(1, "--expect", expect);
         OptionValues.atLeast(1, "--timeout", timeout);
         interval.ifPresent(it -> OptionValues.atLeast(1, "--interval", it));
-        var polling =
-                new DnsReadinessCheck.Polling(
-                        Duration.ofSeconds(timeout),
-                        Duration.ofSeconds(interval.orElse(Math.min(5, options.ttl()))));
+        var polling = new DnsReadinessCheck.Polling(
+                Duration.ofSeconds(timeout), Duration.ofSeconds(interval.orElse(Math.min(5, options.ttl()))));
         var time = run.session().context().time();
-        new DnsReadinessCheck(options.domain(), expect, time)
-                .run(observers(), polling, run::printErr);
+        new DnsReadinessCheck(options.domain(), expect, time).run(observers(), polling, run::printErr);
         run.printErr("every resolver sees %d targets".formatted(expect));
         return ExitCodes.OK;
     }

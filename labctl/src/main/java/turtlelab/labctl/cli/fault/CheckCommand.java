@@ -35,10 +35,9 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "check",
         header = "Run a workload and check linearizability and other guarantees.",
-        description =
-                "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees"
-                    + " were kept, 7 if one was violated, 8 if the result is inconclusive (nothing"
-                    + " proved).",
+        description = "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees"
+                + " were kept, 7 if one was violated, 8 if the result is inconclusive (nothing"
+                + " proved).",
         footer = {
             "%nExamples:",
             "  labctl check --for 60s --faults random",
@@ -51,14 +50,16 @@ public final class CheckCommand implements Callable<Integer> {
 
     private static final Set<String> OFFLINE_OPTIONS = Set.of("--html", "--json");
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final RecordOptions recording = new RecordOptions();
-    @Spec private @Nullable CommandSpec spec;
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "FILE",
-            description = "Check this history instead of recording one.")
+    @Mixin
+    private final RecordOptions recording = new RecordOptions();
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Check this history instead of recording one.")
     private @Nullable Path recorded;
 
     @Option(
@@ -83,27 +84,19 @@ public final class CheckCommand implements Callable<Integer> {
         } catch (HistoryFile.CorruptException e) {
             throw OptionValues.invalid(String.valueOf(e.getMessage()));
         } catch (FileAlreadyExistsException e) {
-            throw OptionValues.invalid(
-                    e.getFile() + " already exists: name another file with --history");
+            throw OptionValues.invalid(e.getFile() + " already exists: name another file with --history");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private int recordAndCheck() throws IOException, InterruptedException {
-        var file =
-                history != null
-                        ? history
-                        : Path.of(
-                                "check-%tF-%<tH%<tM%<tS.jsonl"
-                                        .formatted(LocalDateTime.now(ZoneId.systemDefault())));
+        var file = history != null
+                ? history
+                : Path.of("check-%tF-%<tH%<tM%<tS.jsonl".formatted(LocalDateTime.now(ZoneId.systemDefault())));
         var err = options.session().streams().err();
-        try (var _ =
-                CtrlCHandler.interruptsThisThread(
-                        () ->
-                                err.println(
-                                        "labctl: interrupted; healing, then checking the"
-                                                + " history"))) {
+        try (var _ = CtrlCHandler.interruptsThisThread(
+                () -> err.println("labctl: interrupted; healing, then checking the" + " history"))) {
             recording.record(
                     options,
                     resolve(file),
@@ -115,11 +108,7 @@ public final class CheckCommand implements Callable<Integer> {
             return check(
                     file,
                     Optional.of(
-                            html != null
-                                    ? html
-                                    : Path.of(
-                                            file.toString().replaceFirst("\\.jsonl$", "")
-                                                    + ".html")));
+                            html != null ? html : Path.of(file.toString().replaceFirst("\\.jsonl$", "") + ".html")));
         }
     }
 
@@ -127,9 +116,8 @@ public final class CheckCommand implements Callable<Integer> {
         for (var option :
                 Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
             if (!OFFLINE_OPTIONS.contains(option.longestName())) {
-                throw OptionValues.invalid(
-                        "%s is for a new recording: to write one into %s, use --history"
-                                .formatted(option.longestName(), file));
+                throw OptionValues.invalid("%s is for a new recording: to write one into %s, use --history"
+                        .formatted(option.longestName(), file));
             }
         }
         return check(file, Optional.ofNullable(html));
@@ -138,21 +126,17 @@ public final class CheckCommand implements Callable<Integer> {
     private int check(Path file, Optional<Path> report) throws IOException {
         var streams = options.session().streams();
         if (report.map(this::resolve).equals(Optional.of(resolve(file)))) {
-            throw OptionValues.invalid(
-                    "--html %s would overwrite the history: name another file".formatted(file));
+            throw OptionValues.invalid("--html %s would overwrite the history: name another file".formatted(file));
         }
         streams.err()
-                .println(
-                        "Checking "
-                                + file
-                                + report.map(it -> "; the HTML report is " + it).orElse(""));
+                .println("Checking "
+                        + file
+                        + report.map(it -> "; the HTML report is " + it).orElse(""));
         var verdict = verdict(file);
         if (json) {
-            streams.out()
-                    .println(Json.pretty(JsonReport.of(verdict).put("history", file.toString())));
+            streams.out().println(Json.pretty(JsonReport.of(verdict).put("history", file.toString())));
         } else {
-            TextReport.of(verdict, options.session().terminal().width())
-                    .forEach(streams.out()::println);
+            TextReport.of(verdict, options.session().terminal().width()).forEach(streams.out()::println);
         }
         if (report.isPresent()) {
             Files.writeString(resolve(report.get()), HtmlReport.of(verdict));

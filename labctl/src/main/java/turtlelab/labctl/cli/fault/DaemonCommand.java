@@ -13,7 +13,8 @@ import turtlelab.labctl.lab.LiveLab;
 /** A base for commands that act on the daemon of each named node, and print the result. */
 abstract class DaemonCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "Names of nodes, or 'leader'.")
     private List<String> names = List.of();

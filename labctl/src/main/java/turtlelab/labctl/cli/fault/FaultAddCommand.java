@@ -28,10 +28,9 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "add",
         header = "Inject a fault, in addition to the active ones.",
-        description =
-                "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader,"
-                    + " follower, followers, all, rest. Groups are separated by / or by a quoted"
-                    + " |.",
+        description = "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader,"
+                + " follower, followers, all, rest. Groups are separated by / or by a quoted"
+                + " |.",
         modelTransformer = FaultAddCommand.NegativeAmounts.class,
         footer = {
             "%nExamples:",
@@ -43,15 +42,13 @@ import turtlelab.labctl.render.ProgressReporter;
         })
 final class FaultAddCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(arity = "1..*", paramLabel = "ARG", description = "KIND [NODES] [AMOUNT]")
     private List<String> args = List.of();
 
-    @Option(
-            names = "--for",
-            paramLabel = "DURATION",
-            description = "Heal the fault automatically after this long.")
+    @Option(names = "--for", paramLabel = "DURATION", description = "Heal the fault automatically after this long.")
     private @Nullable String length;
 
     @Option(
@@ -96,14 +93,12 @@ final class FaultAddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var spec =
-                FaultSpec.parse(
-                        String.join(" ", args)
-                                + formatOption("for", length)
-                                + formatOption("one-way", direction)
-                                + formatOption("jitter", jitter)
-                                + formatOption("every", every)
-                                + (clients ? " --clients" : ""));
+        var spec = FaultSpec.parse(String.join(" ", args)
+                + formatOption("for", length)
+                + formatOption("one-way", direction)
+                + formatOption("jitter", jitter)
+                + formatOption("every", every)
+                + (clients ? " --clients" : ""));
         var faultInjector = new FaultInjector(options.existing(), ProgressReporter.silent());
         Fault fault;
         try {
@@ -115,14 +110,9 @@ final class FaultAddCommand implements Callable<Integer> {
             fault = faultInjector.add(spec, true);
         }
         var streams = options.session().streams();
-        streams.out()
-                .println(
-                        json
-                                ? Json.pretty(FaultPrinter.json(fault))
-                                : FaultPrinter.line(fault, fault.since()));
+        streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : FaultPrinter.line(fault, fault.since()));
         if (fault.kind().effect() == FaultKind.Effect.DNS) {
-            streams.err()
-                    .println("It acts on a `labctl dns serve` that runs in this lab's folder.");
+            streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }
         return ExitCodes.OK;
     }

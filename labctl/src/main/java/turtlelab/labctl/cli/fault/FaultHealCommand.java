@@ -21,10 +21,9 @@ import turtlelab.labctl.lab.LiveLab;
 @Command(
         name = "heal",
         header = "Heal faults, and bring their nodes back.",
-        description =
-                "Killed nodes start and paused ones resume; a node whose files were damaged is"
-                    + " replaced by a new member. A single active fault needs no number. A fault of"
-                    + " an incident is healed only by its kind and node.",
+        description = "Killed nodes start and paused ones resume; a node whose files were damaged is"
+                + " replaced by a new member. A single active fault needs no number. A fault of"
+                + " an incident is healed only by its kind and node.",
         footer = {
             "%nExamples:",
             "  labctl fault heal 2",
@@ -33,7 +32,8 @@ import turtlelab.labctl.lab.LiveLab;
         })
 final class FaultHealCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(
             arity = "0..*",
@@ -69,16 +69,14 @@ final class FaultHealCommand implements Callable<Integer> {
 
     private Predicate<Fault> named(LiveLab lab) {
         if (all || args.size() != 2) {
-            throw OptionValues.invalid(
-                    "name numbers of `labctl fault list`, or one kind and one node: `labctl fault"
-                            + " heal delay turtle1`");
+            throw OptionValues.invalid("name numbers of `labctl fault list`, or one kind and one node: `labctl fault"
+                    + " heal delay turtle1`");
         }
         var kind = FaultKind.parse(args.getFirst());
         var name = args.getLast();
-        var node =
-                new ClientEndpoints(lab).names().contains(name)
-                        ? name
-                        : lab.lab().node(name).name();
+        var node = new ClientEndpoints(lab).names().contains(name)
+                ? name
+                : lab.lab().node(name).name();
         return it -> it.kind() == kind && it.targets(node);
     }
 
@@ -86,13 +84,11 @@ final class FaultHealCommand implements Callable<Integer> {
         var ids = args.stream().map(Integer::valueOf).toList();
         long listed = state.faults().stream().filter(it -> !it.hidden()).count();
         if (!all && ids.isEmpty() && listed > 1) {
-            throw OptionValues.invalid(
-                    "several faults are active: name one of `labctl fault list`, or pass --all");
+            throw OptionValues.invalid("several faults are active: name one of `labctl fault list`, or pass --all");
         }
         for (int id : ids) {
             if (id < 1 || id > state.lastId()) {
-                throw OptionValues.invalid(
-                        "there was never a fault %d: see `labctl fault list`".formatted(id));
+                throw OptionValues.invalid("there was never a fault %d: see `labctl fault list`".formatted(id));
             }
         }
         return it -> !it.hidden() && (all || ids.isEmpty() || ids.contains(it.id()));

@@ -29,17 +29,14 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
 @Command(
         name = "list",
         header = "List the active faults, all fault kinds, or the scripts.",
-        footer = {
-            "%nExamples:",
-            "  labctl fault list",
-            "  labctl fault list --kinds --engine etcd"
-        })
+        footer = {"%nExamples:", "  labctl fault list", "  labctl fault list --kinds --engine etcd"})
 final class FaultListCommand implements Callable<Integer> {
     private static final String INCIDENT_NOTICE =
             "What the incident has broken is not listed. `labctl fault heal KIND NODE` repairs a"
                     + " link or a clock that you can name.";
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--kinds", description = "All kinds, and whether this lab supports them.")
     private boolean kinds;
@@ -62,9 +59,7 @@ final class FaultListCommand implements Callable<Integer> {
 
     private List<String> active() {
         var lab = options.existing();
-        new FaultInjector(lab, ProgressReporter.silent())
-                .active()
-                .forEach(it -> all.add(FaultPrinter.json(it)));
+        new FaultInjector(lab, ProgressReporter.silent()).active().forEach(it -> all.add(FaultPrinter.json(it)));
         var lines = FaultPrinter.lines(lab);
         if (new IncidentStore(lab.folder()).isOpenInThisLab()) {
             return Stream.concat(lines.stream(), Stream.of(INCIDENT_NOTICE)).toList();
@@ -90,28 +85,18 @@ final class FaultListCommand implements Callable<Integer> {
         }
         var lines = new ArrayList<>(table.lines(options.session().terminal().width()));
         byRequirement.forEach(
-                (where, names) ->
-                        lines.addAll(
-                                List.of(
-                                        "",
-                                        "With " + where + ":",
-                                        "  " + String.join(", ", names))));
+                (where, names) -> lines.addAll(List.of("", "With " + where + ":", "  " + String.join(", ", names))));
         return lines;
     }
 
     private List<String> scripts() {
-        var about =
-                new LinkedHashMap<>(
-                        Map.of(RandomScript.NAME, "Random faults; the same for the same --seed."));
-        new ScriptCatalog(options.session().folder())
-                .builtIn()
-                .forEach(it -> about.put(it.name(), it.about()));
+        var about = new LinkedHashMap<>(Map.of(RandomScript.NAME, "Random faults; the same for the same --seed."));
+        new ScriptCatalog(options.session().folder()).builtIn().forEach(it -> about.put(it.name(), it.about()));
         var table = new TerminalTable("SCRIPT", "WHAT HAPPENS");
-        about.forEach(
-                (name, what) -> {
-                    table.row(name, what);
-                    all.addObject().put("name", name).put("about", what);
-                });
+        about.forEach((name, what) -> {
+            table.row(name, what);
+            all.addObject().put("name", name).put("about", what);
+        });
         return table.lines(options.session().terminal().width());
     }
 }

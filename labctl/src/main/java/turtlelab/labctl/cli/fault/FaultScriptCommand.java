@@ -16,9 +16,8 @@ import turtlelab.labctl.fault.schedule.ScriptRunner;
 @Command(
         name = "script",
         header = "Run a fault script; its faults are healed at the end or on Ctrl-C.",
-        description =
-                "A script has lines such as `at 10s: partition leader | rest, for 15s` and `at 30s:"
-                    + " heal`. `labctl fault list --scripts` shows those that come with labctl.",
+        description = "A script has lines such as `at 10s: partition leader | rest, for 15s` and `at 30s:"
+                + " heal`. `labctl fault list --scripts` shows those that come with labctl.",
         footer = {
             "%nExamples:",
             "  labctl fault script split-brain",
@@ -27,8 +26,11 @@ import turtlelab.labctl.fault.schedule.ScriptRunner;
         })
 final class FaultScriptCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final ScriptOptions scripting = new ScriptOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final ScriptOptions scripting = new ScriptOptions();
 
     @Parameters(paramLabel = "SCRIPT", description = "A file, or the name of a built-in script.")
     private String name = "";
@@ -46,17 +48,13 @@ final class FaultScriptCommand implements Callable<Integer> {
         var script = scripting.script(name, options);
         var lab = options.existing();
         streams.out().println(script.about().isEmpty() ? script.name() : script.about());
-        try (var _ =
-                        CtrlCHandler.interruptsThisThread(
-                                () -> streams.err().println("labctl: interrupted; healing"));
+        try (var _ = CtrlCHandler.interruptsThisThread(() -> streams.err().println("labctl: interrupted; healing"));
                 var _ = new FaultListener(lab, streams.out()::println)) {
             new ScriptRunner(lab, () -> {})
                     .run(
                             script,
                             scripting.force(),
-                            Deadline.in(
-                                    scripting.length(name).orElse(ScriptRunner.UNLIMITED),
-                                    lab.time()));
+                            Deadline.in(scripting.length(name).orElse(ScriptRunner.UNLIMITED), lab.time()));
         }
         return ExitCodes.OK;
     }

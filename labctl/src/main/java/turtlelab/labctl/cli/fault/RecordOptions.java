@@ -36,14 +36,13 @@ final class RecordOptions {
 
     private static final int MAX_CLIENTS = 64;
 
-    @Mixin private final ScriptOptions scripting = new ScriptOptions();
+    @Mixin
+    private final ScriptOptions scripting = new ScriptOptions();
 
     @Option(
             names = "--faults",
             paramLabel = "SCRIPT",
-            description =
-                    "A script of faults: a file, `random`, or another of `labctl fault list"
-                            + " --scripts`.")
+            description = "A script of faults: a file, `random`, or another of `labctl fault list" + " --scripts`.")
     private String faults = "";
 
     @Option(
@@ -55,24 +54,19 @@ final class RecordOptions {
 
     @Option(
             names = "--allow-destructive",
-            description =
-                    "With --endpoints, allow the workloads compaction, defragmentation, old-txn and"
-                        + " rewrite. They drop the history of all keys, block members, and corrupt"
-                        + " some etcd releases.")
+            description = "With --endpoints, allow the workloads compaction, defragmentation, old-txn and"
+                    + " rewrite. They drop the history of all keys, block members, and corrupt"
+                    + " some etcd releases.")
     private boolean allowDestructive;
 
-    @Option(
-            names = "--clients",
-            paramLabel = "N",
-            description = "Concurrent clients per member (default: 2).")
+    @Option(names = "--clients", paramLabel = "N", description = "Concurrent clients per member (default: 2).")
     private int clients = 2;
 
     @Option(
             names = "--inject-anomaly",
             paramLabel = "NAME",
-            description =
-                    "Inject an anomaly on the client side, to see how a violation is reported:"
-                            + " ${COMPLETION-CANDIDATES}.")
+            description = "Inject an anomaly on the client side, to see how a violation is reported:"
+                    + " ${COMPLETION-CANDIDATES}.")
     private @Nullable Anomaly anomaly;
 
     @Option(
@@ -85,16 +79,14 @@ final class RecordOptions {
     @Option(
             names = "--prefix",
             paramLabel = "KEY",
-            description =
-                    "Key prefix, which must be unused (default: a new one under turtle-check/).")
+            description = "Key prefix, which must be unused (default: a new one under turtle-check/).")
     private String prefix = "turtle-check/" + Long.toHexString(new SplittableRandom().nextLong());
 
     @Option(
             names = "--recovery",
             paramLabel = "DURATION",
-            description =
-                    "How soon after healing writes must resume (default: two election timeouts;"
-                            + " eight without pre-vote).")
+            description = "How soon after healing writes must resume (default: two election timeouts;"
+                    + " eight without pre-vote).")
     private @Nullable String recovery;
 
     /**
@@ -102,11 +94,9 @@ final class RecordOptions {
      *
      * @param args those of labctl
      */
-    void record(LabOptions lab, Path file, List<String> args)
-            throws IOException, InterruptedException {
+    void record(LabOptions lab, Path file, List<String> args) throws IOException, InterruptedException {
         var target = target(lab);
-        target.lab()
-                .ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
+        target.lab().ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
         var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
         var err = lab.session().streams().err();
         target.missingMembers(ClientVariables.login(lab.session().environment()))
@@ -115,12 +105,11 @@ final class RecordOptions {
         var time = lab.session().context().time();
         var isAnomalyPending = new AtomicBoolean(anomaly != null);
         try (var history = new HistoryWriter(file);
-                var recorder =
-                        new HistoryRecorder(
-                                connect(target, lab, () -> isAnomalyPending.set(false)),
-                                history,
-                                time,
-                                new SplittableRandom())) {
+                var recorder = new HistoryRecorder(
+                        connect(target, lab, () -> isAnomalyPending.set(false)),
+                        history,
+                        time,
+                        new SplittableRandom())) {
             err.printf("%s Recording with seed %d.%n", plan.origin().title(), scripting.seed());
             recorder.begin(plan);
             new CheckRun(recorder, time, err::println)
@@ -141,9 +130,7 @@ final class RecordOptions {
     /** An anomaly is injected into the first member's client. */
     private List<CheckClient> connect(CheckTarget target, LabOptions lab, Runnable onInjection) {
         var login = ClientVariables.login(lab.session().environment());
-        var members =
-                new ArrayList<>(
-                        target.connect(prefix.endsWith("/") ? prefix : prefix + "/", login));
+        var members = new ArrayList<>(target.connect(prefix.endsWith("/") ? prefix : prefix + "/", login));
         if (anomaly != null) {
             members.set(0, anomaly.injectInto(members.getFirst(), onInjection));
         }
@@ -153,12 +140,10 @@ final class RecordOptions {
     private CheckTarget target(LabOptions lab) {
         if (!endpoints.isEmpty() && !faults.isEmpty()) {
             throw OptionValues.invalid(
-                    "--faults needs a lab: with --endpoints, break the cluster yourself while it is"
-                            + " checked");
+                    "--faults needs a lab: with --endpoints, break the cluster yourself while it is" + " checked");
         }
         if (prefix.matches("/*")) {
-            throw OptionValues.invalid(
-                    "--prefix: use a name that nobody else uses, such as my-check/");
+            throw OptionValues.invalid("--prefix: use a name that nobody else uses, such as my-check/");
         }
         return endpoints.isEmpty()
                 ? CheckTarget.of(lab.existing())
@@ -168,14 +153,11 @@ final class RecordOptions {
     }
 
     private RecordingPlan.Origin origin(CheckTarget target, FaultScript script, List<String> args) {
-        var title =
-                "%s; faults: %s%s."
-                        .formatted(
-                                target.title(),
-                                script.name(),
-                                anomaly == null
-                                        ? ""
-                                        : "; anomaly injected on the client side: " + anomaly);
+        var title = "%s; faults: %s%s."
+                .formatted(
+                        target.title(),
+                        script.name(),
+                        anomaly == null ? "" : "; anomaly injected on the client side: " + anomaly);
         var command = new ArrayList<>(List.of("labctl"));
         command.addAll(args);
         if (args.stream().noneMatch(it -> it.matches("--seed(=.*)?"))) {
@@ -191,10 +173,7 @@ final class RecordOptions {
     }
 
     private RecordingPlan plan(
-            CheckTarget target,
-            RecordingPlan.Origin origin,
-            FaultScript script,
-            Consumer<String> notice) {
+            CheckTarget target, RecordingPlan.Origin origin, FaultScript script, Consumer<String> notice) {
         if (clients < 1 || clients > MAX_CLIENTS) {
             throw OptionValues.invalid("--clients %d: use 1 to %d".formatted(clients, MAX_CLIENTS));
         }
@@ -204,23 +183,18 @@ final class RecordOptions {
                 origin.external() && !allowDestructive ? harmless(wanted, notice) : wanted,
                 clients,
                 scripting.length(faults).orElse(script.length()),
-                recovery == null
-                        ? target.recovery()
-                        : OptionValues.duration("--recovery", recovery));
+                recovery == null ? target.recovery() : OptionValues.duration("--recovery", recovery));
     }
 
     private Set<Workload> harmless(Set<Workload> wanted, Consumer<String> notice) {
         var named = workloads.stream().filter(Workload::isDestructive).findFirst();
         if (named.isPresent()) {
             throw OptionValues.invalid(
-                    "--workload %s can damage a cluster: add --allow-destructive to run it"
-                            .formatted(named.get()));
+                    "--workload %s can damage a cluster: add --allow-destructive to run it".formatted(named.get()));
         }
         var skipped = wanted.stream().filter(Workload::isDestructive).toList();
         if (!skipped.isEmpty()) {
-            notice.accept(
-                    "Skipping the workloads %s, which need --allow-destructive."
-                            .formatted(skipped));
+            notice.accept("Skipping the workloads %s, which need --allow-destructive.".formatted(skipped));
         }
         var rest = EnumSet.copyOf(wanted);
         skipped.forEach(rest::remove);

@@ -27,8 +27,7 @@ final class ScriptOptions {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description =
-                    "Seed of the script `random`, and of a check's requests (default: a new one).")
+            description = "Seed of the script `random`, and of a check's requests (default: a new one).")
     private long seed = new SplittableRandom().nextInt(1_000_000);
 
     @Option(names = "--force", description = "Allow faults that cause quorum loss.")
@@ -45,8 +44,7 @@ final class ScriptOptions {
     /** The time limit; empty to run the named script to its end. */
     Optional<Duration> length(String name) {
         if (length == null) {
-            return Optional.of(DEFAULT_DURATION)
-                    .filter(_ -> name.isEmpty() || name.equals(RandomScript.NAME));
+            return Optional.of(DEFAULT_DURATION).filter(_ -> name.isEmpty() || name.equals(RandomScript.NAME));
         }
         var given = OptionValues.duration("--for", length);
         if (given.toSeconds() < 1 || given.compareTo(Duration.ofDays(1)) > 0) {
@@ -59,16 +57,12 @@ final class ScriptOptions {
     FaultScript script(String name, LabOptions lab) {
         var supported = new SupportedFaults(lab.existing());
         if (name.equals("power-cut") && !supported.supports(FaultKind.POWER_LOSS)) {
-            lab.session()
-                    .streams()
-                    .err()
-                    .println("Only turtled can drop unsynced writes: running kill-all instead.");
+            lab.session().streams().err().println("Only turtled can drop unsynced writes: running kill-all instead.");
             return script("kill-all", lab);
         }
-        var script =
-                name.equals(RandomScript.NAME)
-                        ? random(supported).script()
-                        : new ScriptCatalog(lab.session().folder()).script(name);
+        var script = name.equals(RandomScript.NAME)
+                ? random(supported).script()
+                : new ScriptCatalog(lab.session().folder()).script(name);
         script.checkFor(supported);
         return script;
     }

@@ -49,12 +49,7 @@ final class HostedSeat {
         this.secrets = secrets;
         this.room = room;
         time = options.session().context().time();
-        gate =
-                new SeatGate(
-                        options.session().folder(),
-                        queue,
-                        log,
-                        help -> raiseHand(room, help, options));
+        gate = new SeatGate(options.session().folder(), queue, log, help -> raiseHand(room, help, options));
         box = new CommandBox(options, gate, log);
         lastSeen = time.nanos();
     }
@@ -63,10 +58,7 @@ final class HostedSeat {
         try {
             room.sendWithRetry(help, options.session().context().time());
         } catch (IOException | WebException e) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
-                    "the room does not take that: " + e.getMessage(),
-                    e);
+            throw new LabException(LabException.Kind.UNAVAILABLE, "the room does not take that: " + e.getMessage(), e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -97,10 +89,7 @@ final class HostedSeat {
         lastSeen = time.nanos();
         if (backend.isEmpty()) {
             var session =
-                    new ViewSession(
-                            options,
-                            Optional.empty(),
-                            Optional.of(new TypedCommandRunner(options, gate)));
+                    new ViewSession(options, Optional.empty(), Optional.of(new TypedCommandRunner(options, gate)));
             session.begin();
             view = Optional.of(session);
             backend = Optional.of(session.toBackend(box));
@@ -123,16 +112,12 @@ final class HostedSeat {
         var lab = new SeatLab(options);
         boolean isIdle = idle.compareTo(idleAfter) > 0 && !lab.hasOpenIncident();
         if (!isReleased
-                && (isIdle
-                        || SeatGate.measure(options.session().folder().toFile())
-                                > 2 * SeatGate.MAX_BYTES)) {
+                && (isIdle || SeatGate.measure(options.session().folder().toFile()) > 2 * SeatGate.MAX_BYTES)) {
             box.close();
             if (isIdle) {
                 closeView();
             } else {
-                log.add(
-                        "failure",
-                        "Your seat has used too much disk space, so its lab is stopped.");
+                log.add("failure", "Your seat has used too much disk space, so its lab is stopped.");
             }
             lab.release(!isIdle);
             isReleased = isIdle;

@@ -14,8 +14,7 @@ import turtlelab.labctl.cli.console.ParsedCommand;
 import turtlelab.labctl.cli.support.ExitCodes;
 
 /** The limits of a hosted seat that lie beyond its command line: disk space, and its turn. */
-record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMessage.Help> hand)
-        implements CommandGate {
+record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMessage.Help> hand) implements CommandGate {
     static final long MAX_BYTES = 2L << 30;
 
     private static final long MIN_FREE_BYTES = 256L << 20;
@@ -24,8 +23,7 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
     private static final String ALWAYS = "labctl (down|lesson stop|status|room help)";
 
     @Override
-    public int pass(ParsedCommand parsed, boolean startsNodes, IntSupplier command)
-            throws InterruptedException {
+    public int pass(ParsedCommand parsed, boolean startsNodes, IntSupplier command) throws InterruptedException {
         if (parsed.name().equals("labctl room help") && !parsed.flags().containsKey("help")) {
             boolean raises = !parsed.flags().containsKey("lower");
             hand.accept(new SeatMessage.Help(raises, String.join(" ", parsed.operands())));
@@ -39,10 +37,7 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
     }
 
     private void showPlace(int place) {
-        log.setStatus(
-                place == 0
-                        ? ""
-                        : "Waiting to start: you are number %d in the queue.".formatted(place));
+        log.setStatus(place == 0 ? "" : "Waiting to start: you are number %d in the queue.".formatted(place));
     }
 
     private void requireSpace() {
@@ -52,8 +47,7 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
         }
         if (measure(folder.toFile()) > MAX_BYTES) {
             throw new RefusedLineException(
-                    "your seat uses more than 2 GB: `labctl lesson stop` and `labctl down` free"
-                            + " it");
+                    "your seat uses more than 2 GB: `labctl lesson stop` and `labctl down` free" + " it");
         }
     }
 

@@ -55,16 +55,16 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         this.options = options;
         this.settings = settings;
         time = options.session().context().time();
-        queue =
-                new StartQueue(
-                        Math.max(2, Runtime.getRuntime().availableProcessors()),
-                        QUEUE_TIMEOUT,
-                        time);
+        queue = new StartQueue(Math.max(2, Runtime.getRuntime().availableProcessors()), QUEUE_TIMEOUT, time);
         for (int number = 1; number <= Seat.LAST; number++) {
             var secrets = secretsFile(number).first(HostedSeat.Secrets.class);
             var membership = seatFolder(number).membership();
             if (secrets.isPresent() && membership.isPresent()) {
-                add(number, secrets.get(), membership.get().ticket(), membership.get().name());
+                add(
+                        number,
+                        secrets.get(),
+                        membership.get().ticket(),
+                        membership.get().name());
             }
         }
     }
@@ -81,36 +81,23 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
 
     @Override
     public synchronized String join(String name) {
-        var taken =
-                options.session().registry().labs().stream()
-                        .flatMap(it -> it.seat().stream())
-                        .map(Seat::number)
-                        .toList();
-        int number =
-                IntStream.rangeClosed(1, Seat.LAST)
-                        .filter(
-                                it ->
-                                        seats.size() < settings.maxSeats()
-                                                && !seats.containsKey(it)
-                                                && !taken.contains(it))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new WebException(
-                                                507,
-                                                "All %d seats are taken. Tell the trainer."
-                                                        .formatted(seats.size())));
-        var secrets =
-                new HostedSeat.Secrets(WebToken.generate().text(), WebToken.generate().text());
+        var taken = options.session().registry().labs().stream()
+                .flatMap(it -> it.seat().stream())
+                .map(Seat::number)
+                .toList();
+        int number = IntStream.rangeClosed(1, Seat.LAST)
+                .filter(it -> seats.size() < settings.maxSeats() && !seats.containsKey(it) && !taken.contains(it))
+                .findFirst()
+                .orElseThrow(() ->
+                        new WebException(507, "All %d seats are taken. Tell the trainer.".formatted(seats.size())));
+        var secrets = new HostedSeat.Secrets(
+                WebToken.generate().text(), WebToken.generate().text());
         try {
-            Files.writeString(
-                    Files.createDirectories(folder(number)).resolve(LabFile.NAME), "nodes: 3\n");
+            Files.writeString(Files.createDirectories(folder(number)).resolve(LabFile.NAME), "nodes: 3\n");
             secretsFile(number).write(List.of(secrets));
         } catch (IOException | UncheckedIOException e) {
             throw new WebException(
-                    507,
-                    "The server cannot store a seat (%s). Tell the trainer."
-                            .formatted(e.getMessage()));
+                    507, "The server cannot store a seat (%s). Tell the trainer.".formatted(e.getMessage()));
         }
         try {
             add(
@@ -122,30 +109,24 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
             return secrets.participant();
         } catch (IOException | UncheckedIOException e) {
             throw new WebException(
-                    503,
-                    "The trainer's room cannot take you (%s). Try again."
-                            .formatted(e.getMessage()));
+                    503, "The trainer's room cannot take you (%s). Try again.".formatted(e.getMessage()));
         }
     }
 
     private void add(int number, HostedSeat.Secrets secrets, SeatTicket ticket, String name) {
-        var membership =
-                new RoomMembership(
-                        settings.room().toString(),
-                        ticket,
-                        name,
-                        true,
-                        InstantSource.system().millis(),
-                        true);
+        var membership = new RoomMembership(
+                settings.room().toString(),
+                ticket,
+                name,
+                true,
+                InstantSource.system().millis(),
+                true);
         seatFolder(number).save(membership);
         settings.pack().ifPresent(it -> copy(it, folder(number)));
         var environment = new HashMap<>(options.session().environment());
         environment
                 .keySet()
-                .removeIf(
-                        it ->
-                                it.matches("LAB_(DIR|DRIVER|ENGINE)|ETCD(CTL)?_.*")
-                                        && !it.endsWith("_TIMEOUT"));
+                .removeIf(it -> it.matches("LAB_(DIR|DRIVER|ENGINE)|ETCD(CTL)?_.*") && !it.endsWith("_TIMEOUT"));
         var session = options.session().with(environment).in(folder(number)).on(new Seat(number));
         var seat = new HostedSeat(options.in(session), secrets, membership.client(), queue);
         seats.put(number, seat);
@@ -154,27 +135,22 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
 
     private static void copy(Path pack, Path folder) {
         try {
-            Files.copy(
-                    pack, folder.resolve(pack.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(pack, folder.resolve(pack.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** A seat that the trainer has dismissed, or the room has forgotten, is removed. */
-    private void report(int number, HostedSeat seat, RoomMembership membership)
-            throws InterruptedException {
-        var learner =
-                new HostedLearner(
-                        settings.learners().apply(seat.options()),
-                        seatLinks.join().apply(seat.secrets().trainer()));
+    private void report(int number, HostedSeat seat, RoomMembership membership) throws InterruptedException {
+        var learner = new HostedLearner(
+                settings.learners().apply(seat.options()),
+                seatLinks.join().apply(seat.secrets().trainer()));
         // Unlike a laptop's seat, this one must not expire: it holds the participant's progress.
         var neverLater = InstantSource.fixed(Instant.ofEpochMilli(membership.joined()));
         while (true) {
             try {
-                var _ =
-                        new SeatSession(seatFolder(number), learner, time, neverLater)
-                                .run(membership, seat.room());
+                var _ = new SeatSession(seatFolder(number), learner, time, neverLater).run(membership, seat.room());
                 break;
             } catch (LabException | UncheckedIOException _) {
                 time.pause(SWEEP_INTERVAL); // its lab is being replaced, or the disk is full
@@ -210,21 +186,15 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         return seats.values().stream()
                 .filter(it -> it.hasToken(token))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new WebException(
-                                        401,
-                                        "You have no seat here. Open the link of the class to get"
-                                                + " one."))
+                .orElseThrow(() ->
+                        new WebException(401, "You have no seat here. Open the link of the class to get" + " one."))
                 .open();
     }
 
     private void sweep() throws InterruptedException {
         while (true) {
             time.pause(SWEEP_INTERVAL);
-            seats.forEach(
-                    (number, seat) ->
-                            warnOfFailure(number, () -> seat.sweep(settings.idleAfter())));
+            seats.forEach((number, seat) -> warnOfFailure(number, () -> seat.sweep(settings.idleAfter())));
         }
     }
 
@@ -234,12 +204,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
             work.run();
         } catch (LabException | UncheckedIOException e) {
             ErrorPrinter.lines(e)
-                    .forEach(
-                            it ->
-                                    options.session()
-                                            .streams()
-                                            .err()
-                                            .println("seat " + number + ": " + it));
+                    .forEach(it -> options.session().streams().err().println("seat " + number + ": " + it));
         }
     }
 
@@ -249,17 +214,13 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
 
     private void start(String name, Work work) {
         threads.removeIf(it -> !it.isAlive());
-        threads.add(
-                Thread.ofVirtual()
-                        .name(name)
-                        .start(
-                                () -> {
-                                    try {
-                                        work.run();
-                                    } catch (InterruptedException _) {
-                                        Thread.currentThread().interrupt();
-                                    }
-                                }));
+        threads.add(Thread.ofVirtual().name(name).start(() -> {
+            try {
+                work.run();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }));
     }
 
     private Path folder(int number) {
@@ -280,8 +241,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         boolean wasInterrupted = Thread.interrupted();
         threads.forEach(Thread::interrupt);
         try (var closing = Executors.newVirtualThreadPerTaskExecutor()) {
-            seats.forEach(
-                    (number, seat) -> closing.execute(() -> warnOfFailure(number, seat::close)));
+            seats.forEach((number, seat) -> closing.execute(() -> warnOfFailure(number, seat::close)));
         }
         if (wasInterrupted) {
             Thread.currentThread().interrupt();

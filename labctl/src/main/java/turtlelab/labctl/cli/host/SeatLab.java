@@ -38,16 +38,14 @@ record SeatLab(LabOptions options) {
         if (lab.isEmpty()) {
             return;
         }
-        var progress =
-                new ProgressStore(options.folder())
-                        .progress()
-                        .filter(_ -> LessonChecker.ownsLab(options.folder()) && !hasOpenIncident());
+        var progress = new ProgressStore(options.folder())
+                .progress()
+                .filter(_ -> LessonChecker.ownsLab(options.folder()) && !hasOpenIncident());
         if (progress.isEmpty() && !isFinal) {
-            var running =
-                    lab.get().lab().nodes().stream()
-                            .filter(it -> lab.get().process(it).isPresent())
-                            .map(NodeSpec::name)
-                            .toList();
+            var running = lab.get().lab().nodes().stream()
+                    .filter(it -> lab.get().process(it).isPresent())
+                    .map(NodeSpec::name)
+                    .toList();
             if (!running.isEmpty()) {
                 note("labctl start " + String.join(" ", running));
                 require("stop");
@@ -58,14 +56,9 @@ record SeatLab(LabOptions options) {
             call("incident", "finish", "--give-up");
         }
         require("down"); // first, since it frees the disk for the note
-        note(
-                progress.filter(it -> !it.isFinished())
-                        .map(
-                                it ->
-                                        it.met()
-                                                ? "labctl lesson retry\nlabctl lesson solve"
-                                                : "labctl lesson retry")
-                        .orElse(""));
+        note(progress.filter(it -> !it.isFinished())
+                .map(it -> it.met() ? "labctl lesson retry\nlabctl lesson solve" : "labctl lesson retry")
+                .orElse(""));
     }
 
     private void note(String commands) {
@@ -91,19 +84,16 @@ record SeatLab(LabOptions options) {
 
     private LessonHost.CommandResult call(String... args) {
         return ShutdownHook.callEmbedded(
-                () ->
-                        new CapturingInvoker(options.invoker(), options.session())
-                                .run(List.of(args), ""));
+                () -> new CapturingInvoker(options.invoker(), options.session()).run(List.of(args), ""));
     }
 
     /** A failure leaves the lab as it is, and the next sweep tries again. */
     private void require(String command) {
         var result = call(command);
         if (result.exit() != ExitCodes.OK) {
-            throw LabException.unavailable(
-                    "`labctl %s` failed in %s: %s"
-                            .formatted(
-                                    command, options.session().folder(), result.output().strip()));
+            throw LabException.unavailable("`labctl %s` failed in %s: %s"
+                    .formatted(
+                            command, options.session().folder(), result.output().strip()));
         }
     }
 }

@@ -45,21 +45,18 @@ final class StartQueue {
 
     private synchronized void enter(Object ticket) {
         if (tickets.contains(ticket)) {
-            throw LabException.refused(
-                    "another of your commands is starting nodes: wait for it, or cancel it");
+            throw LabException.refused("another of your commands is starting nodes: wait for it, or cancel it");
         }
         tickets.add(ticket);
     }
 
-    private synchronized void await(Object ticket, IntConsumer position)
-            throws InterruptedException {
+    private synchronized void await(Object ticket, IntConsumer position) throws InterruptedException {
         var deadline = Deadline.in(timeout, time);
         try {
             while (tickets.indexOf(ticket) >= slots) {
                 if (deadline.isOver()) {
                     throw LabException.unavailable(
-                            "the machine is too busy to start your lab: tell the trainer, and try"
-                                    + " again");
+                            "the machine is too busy to start your lab: tell the trainer, and try" + " again");
                 }
                 position.accept(tickets.indexOf(ticket) - slots + 1);
                 wait(Math.max(1, deadline.left().toMillis()));

@@ -11,9 +11,8 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "incident",
         header = "Be on call: find and repair the hidden cause of a cluster's trouble.",
-        description =
-                "Without a subcommand it shows the pager's message, the clock and the points so"
-                        + " far. Use the ordinary labctl commands; read-only ones cost no points.",
+        description = "Without a subcommand it shows the pager's message, the clock and the points so"
+                + " far. Use the ordinary labctl commands; read-only ones cost no points.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             IncidentListCommand.class,
@@ -26,14 +25,10 @@ import turtlelab.labctl.cli.support.LabOptions;
             IncidentNewCommand.class,
             IncidentTestCommand.class
         },
-        footer = {
-            "%nExamples:",
-            "  labctl incident start --random",
-            "  labctl incident",
-            "  labctl incident finish"
-        })
+        footer = {"%nExamples:", "  labctl incident start --random", "  labctl incident", "  labctl incident finish"})
 public final class IncidentCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;

@@ -14,13 +14,13 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "finish",
         header = "End the incident if it is repaired, and get the report.",
-        description =
-                "It is repaired when all members serve, the cause is gone and no acknowledged write"
-                        + " is missing. Otherwise this exits with 7, and the clock keeps running."
-                        + " Trying costs no points.",
+        description = "It is repaired when all members serve, the cause is gone and no acknowledged write"
+                + " is missing. Otherwise this exits with 7, and the clock keeps running."
+                + " Trying costs no points.",
         footer = {"%nExamples:", "  labctl incident finish", "  labctl incident finish --give-up"})
 final class IncidentFinishCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--give-up", description = "End it as it is, and reveal the cause.")
     private boolean giveUp;
@@ -47,9 +47,7 @@ final class IncidentFinishCommand implements Callable<Integer> {
         console.print(
                 json
                         ? Json.pretty(
-                                new IncidentReport(incident.report())
-                                        .json()
-                                        .put("unmet", unmet.get()))
+                                new IncidentReport(incident.report()).json().put("unmet", unmet.get()))
                         : unmet.get());
         return ExitCodes.CHECK_FAILED;
     }

@@ -15,7 +15,8 @@ import turtlelab.labctl.cli.support.LabOptions;
         description = "The last one gives the fix. Reading them again is free.",
         footer = {"%nExample:", "  labctl incident hint"})
 final class IncidentHintCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Override
     public Integer call() {

@@ -26,8 +26,7 @@ import turtlelab.labctl.teach.lesson.LessonHost;
  * @param session in the lab's folder
  * @param planned the lab that the setup begins with
  */
-record IncidentHost(
-        CommandInvoker invoker, CliSession session, LabFolder folder, Supplier<LiveLab> planned)
+record IncidentHost(CommandInvoker invoker, CliSession session, LabFolder folder, Supplier<LiveLab> planned)
         implements LessonHost {
     /** On a busy machine the first call of a new JVM exceeds etcdctl's default timeouts. */
     private static final Map<String, String> TIMEOUTS =
@@ -36,10 +35,7 @@ record IncidentHost(
     /** A host for a lab that is yet to be created. */
     static IncidentHost of(LabOptions options, LiveLab planned) {
         return new IncidentHost(
-                options.invoker(),
-                sessionIn(options, planned.folder()),
-                planned.folder(),
-                () -> planned);
+                options.invoker(), sessionIn(options, planned.folder()), planned.folder(), () -> planned);
     }
 
     /** A host for the lab that the options select. */

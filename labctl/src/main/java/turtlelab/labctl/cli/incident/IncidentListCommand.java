@@ -22,12 +22,10 @@ import turtlelab.labctl.render.TerminalTable;
         header = "List the incidents and their pager messages.",
         footer = {"%nExample:", "  labctl incident list"})
 final class IncidentListCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "PACK",
-            description = "A pack or a folder; else labctl's own incidents.")
+    @Parameters(arity = "0..1", paramLabel = "PACK", description = "A pack or a folder; else labctl's own incidents.")
     private @Nullable Path pack;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -47,8 +45,7 @@ final class IncidentListCommand implements Callable<Integer> {
                     .put("parSeconds", incident.par().millis() / 1000)
                     .put("parSteps", incident.par().steps());
         }
-        (json ? List.of(Json.pretty(all)) : table.lines(run.session().terminal().width()))
-                .forEach(run::print);
+        (json ? List.of(Json.pretty(all)) : table.lines(run.session().terminal().width())).forEach(run::print);
         return ExitCodes.OK;
     }
 }

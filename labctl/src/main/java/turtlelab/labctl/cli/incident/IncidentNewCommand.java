@@ -15,7 +15,8 @@ import turtlelab.labctl.cli.support.SessionMixin;
         header = "Create a small working incident as a template for your own.",
         footer = {"%nExample:", "  labctl incident new 01-my-incident"})
 final class IncidentNewCommand implements Callable<Integer> {
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Parameters(
             paramLabel = "FOLDER",

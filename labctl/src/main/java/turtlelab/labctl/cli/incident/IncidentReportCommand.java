@@ -15,7 +15,8 @@ import turtlelab.labctl.cli.support.OptionValues;
         header = "Show the report of this lab's last incident again.",
         footer = {"%nExample:", "  labctl incident report --json >report.json"})
 final class IncidentReportCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -24,8 +25,7 @@ final class IncidentReportCommand implements Callable<Integer> {
     public Integer call() {
         var console = new IncidentConsole(options, json);
         if (console.store().isOpen()) {
-            throw LabException.refused(
-                    "the incident is still open: run `labctl incident finish`, or add --give-up");
+            throw LabException.refused("the incident is still open: run `labctl incident finish`, or add --give-up");
         }
         var none = "no incident has ended in this lab: `labctl incident start` begins one";
         console.printReport(console.store().last().orElseThrow(() -> OptionValues.invalid(none)));

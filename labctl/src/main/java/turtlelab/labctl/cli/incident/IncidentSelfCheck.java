@@ -38,10 +38,12 @@ record IncidentSelfCheck(LiveLab lab, IncidentLauncher launcher, StringBuilder t
         if (run(FINISH) != ExitCodes.OK) {
             return Optional.of("`finish` refuses after the repair");
         }
-        int steps = new IncidentStore(lab.folder()).last().map(AttemptRecord::changes).orElse(0);
+        int steps = new IncidentStore(lab.folder())
+                .last()
+                .map(AttemptRecord::changes)
+                .orElse(0);
         return steps < 1 || steps > incident.par().steps()
-                ? Optional.of(
-                        "the solution takes %d steps; par is %s".formatted(steps, incident.par()))
+                ? Optional.of("the solution takes %d steps; par is %s".formatted(steps, incident.par()))
                 : Optional.empty();
     }
 

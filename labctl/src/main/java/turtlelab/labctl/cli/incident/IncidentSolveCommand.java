@@ -11,12 +11,12 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "solve",
         header = "Watch labctl repair the incident; that costs all points.",
-        description =
-                "It runs the commands that repair the incident's own cause. First fix anything else"
-                        + " that you have broken.",
+        description = "It runs the commands that repair the incident's own cause. First fix anything else"
+                + " that you have broken.",
         footer = {"%nExample:", "  labctl incident solve && labctl incident finish"})
 final class IncidentSolveCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -25,8 +25,7 @@ final class IncidentSolveCommand implements Callable<Integer> {
         var unresolved = console.session().solve(console::print);
         if (unresolved.isPresent()) {
             throw LabException.unhealthy(
-                    unresolved.get()
-                            + " See `labctl status`, or run `labctl incident finish --give-up`.");
+                    unresolved.get() + " See `labctl status`, or run `labctl incident finish --give-up`.");
         }
         console.print("Repaired. `labctl incident finish` explains the cause.");
         return ExitCodes.OK;

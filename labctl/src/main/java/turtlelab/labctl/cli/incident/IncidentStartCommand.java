@@ -29,11 +29,10 @@ import turtlelab.labctl.teach.lesson.LessonTarget;
 @Command(
         name = "start",
         header = "Create a cluster with a hidden fault, and start the clock.",
-        description =
-                "The incident gets a new lab of three local processes: turtled, or real etcd with"
-                    + " --engine etcd. An existing lab is removed, unless it holds keys of yours."
-                    + " Existing machines are kept and used, and --replace allows deleting their"
-                    + " data.",
+        description = "The incident gets a new lab of three local processes: turtled, or real etcd with"
+                + " --engine etcd. An existing lab is removed, unless it holds keys of yours."
+                + " Existing machines are kept and used, and --replace allows deleting their"
+                + " data.",
         footer = {
             "%nExamples:",
             "  labctl incident start molasses",
@@ -45,7 +44,8 @@ import turtlelab.labctl.teach.lesson.LessonTarget;
 final class IncidentStartCommand implements Callable<Integer> {
     private static final String INTERRUPT_HINT = "`labctl incident start --replace` begins again.";
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(
             index = "0",
@@ -61,9 +61,7 @@ final class IncidentStartCommand implements Callable<Integer> {
             description = "Which incident of the pack; else a random one, whose name is hidden.")
     private @Nullable String member;
 
-    @Option(
-            names = "--random",
-            description = "Pick one at random and hide its name (the default without NAME).")
+    @Option(names = "--random", description = "Pick one at random and hide its name (the default without NAME).")
     private boolean random;
 
     @Option(
@@ -72,9 +70,7 @@ final class IncidentStartCommand implements Callable<Integer> {
             description = "Like --random, but everybody with this number gets the same incident.")
     private @Nullable Long draw;
 
-    @Option(
-            names = "--replace",
-            description = "Delete the lab's data whatever it holds, and drop an open incident.")
+    @Option(names = "--replace", description = "Delete the lab's data whatever it holds, and drop an open incident.")
     private boolean replace;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -83,28 +79,22 @@ final class IncidentStartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var console = new IncidentConsole(options, json);
-        var all =
-                name.isEmpty()
-                        ? console.finder().catalog(Optional.empty()).sources()
-                        : console.finder().select(name, Optional.ofNullable(member));
+        var all = name.isEmpty()
+                ? console.finder().catalog(Optional.empty()).sources()
+                : console.finder().select(name, Optional.ofNullable(member));
         var wanted = draw == null ? all : List.of(all.get(IncidentLauncher.draw(draw, all.size())));
         if (random && all.size() == 1) {
             throw OptionValues.invalid("name an incident or pass --random, not both");
         }
-        var existing =
-                LabOptions.findIn(
-                        IncidentHost.sessionIn(
-                                options, options.folder())); // whatever its engine is
+        var existing = LabOptions.findIn(IncidentHost.sessionIn(options, options.folder())); // whatever its engine is
         var planned = plan(existing);
         new ToolOffer(options.session()).requireEtcd(planned.lab());
         var host = IncidentHost.of(options, planned);
         var chance = new SecureRandom();
         var launcher =
-                new IncidentLauncher(
-                        host,
-                        new LessonTarget(options.engineChoice(), hasMachines(planned)),
-                        chance);
-        var possible = wanted.stream().filter(it -> launcher.obstacle(it).isEmpty()).toList();
+                new IncidentLauncher(host, new LessonTarget(options.engineChoice(), hasMachines(planned)), chance);
+        var possible =
+                wanted.stream().filter(it -> launcher.obstacle(it).isEmpty()).toList();
         if (possible.isEmpty()) {
             throw LabException.refused(launcher.obstacle(wanted.getFirst()).orElseThrow());
         }
@@ -125,8 +115,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private static void clear(LiveLab lab, IncidentHost host, ProgressReporter progress)
-            throws InterruptedException {
+    private static void clear(LiveLab lab, IncidentHost host, ProgressReporter progress) throws InterruptedException {
         if (hasMachines(lab)) {
             progress.note("Deleting the data on the machines.");
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
@@ -148,21 +137,18 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (!options.requestedDriver().orElse(driver).equals(driver)) {
             throw LabException.refused(
                     machines.isPresent()
-                            ? "this lab has machines: leave --driver out to use them, or add --seat"
-                                    + " 1"
+                            ? "this lab has machines: leave --driver out to use them, or add --seat" + " 1"
                             : "an incident runs in local processes or on existing machines: leave"
                                     + " --driver out, or run `vagrant up` first");
         }
         if (machines.isPresent()) {
             return machines.get().withLab(engine.applyTo(machines.get().lab()));
         }
-        var described =
-                existing.isPresent()
-                        ? options.described()
-                        : options.planned(Optional.empty()).lab();
+        var described = existing.isPresent()
+                ? options.described()
+                : options.planned(Optional.empty()).lab();
         return LiveLab.on(
-                engine.applyTo(described).withDriver(driver).withSettings(LabSettings.NONE),
-                options.folder());
+                engine.applyTo(described).withDriver(driver).withSettings(LabSettings.NONE), options.folder());
     }
 
     private static boolean hasMachines(LiveLab lab) {

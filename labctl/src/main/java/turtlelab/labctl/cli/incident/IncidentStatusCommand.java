@@ -13,7 +13,8 @@ import turtlelab.labctl.cli.support.LabOptions;
         header = "Show the pager's message, the clock and the points so far.",
         footer = {"%nExample:", "  labctl incident status --json"})
 final class IncidentStatusCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;

@@ -22,23 +22,17 @@ import turtlelab.labctl.teach.lesson.LessonTarget;
 @Command(
         name = "test",
         header = "Test that incidents can be set up and solved.",
-        description =
-                "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must"
-                    + " refuse, the solution must stay within par, and `finish` must accept. Exits"
-                    + " with 7 when one fails.",
-        footer = {
-            "%nExamples:",
-            "  labctl incident test",
-            "  labctl incident test amnesia ./my-incident"
-        })
+        description = "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must"
+                + " refuse, the solution must stay within par, and `finish` must accept. Exits"
+                + " with 7 when one fails.",
+        footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia ./my-incident"})
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Parameters(
-            paramLabel = "NAME",
-            description = "Names, folders or packs; all of labctl's when none is named.")
+    @Parameters(paramLabel = "NAME", description = "Names, folders or packs; all of labctl's when none is named.")
     private List<String> names = List.of();
 
     @Option(names = "--verbose", description = "Print the commands and their output: spoilers.")
@@ -47,15 +41,15 @@ final class IncidentTestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var finder = new ExerciseFinder(options.session(), true);
-        var incidents =
-                names.isEmpty()
-                        ? finder.catalog(Optional.empty()).sources()
-                        : names.stream()
-                                .flatMap(it -> finder.select(it, Optional.empty()).stream())
-                                .toList();
+        var incidents = names.isEmpty()
+                ? finder.catalog(Optional.empty()).sources()
+                : names.stream()
+                        .flatMap(it -> finder.select(it, Optional.empty()).stream())
+                        .toList();
         options.engineChoice().binary().ifPresent(new ToolOffer(options.session())::requireEtcd);
         int failed = 0;
-        try (var progress = options.session().terminal().progress(options.session().streams());
+        try (var progress =
+                        options.session().terminal().progress(options.session().streams());
                 var _ = TemporaryLab.closedAtCtrlC(progress)) {
             for (var incident : incidents) {
                 progress.note("Testing " + incident.name());
@@ -70,18 +64,13 @@ final class IncidentTestCommand implements Callable<Integer> {
         var time = options.session().context().time();
         long began = time.nanos();
         Optional<String> failure;
-        try (var temporary =
-                TemporaryLab.open(options.requestedEngine().orElse(Engine.TURTLED), HEAP, 3)) {
-            var lab =
-                    temporary
-                            .live()
-                            .withLab(options.engineChoice().applyTo(temporary.live().lab()));
+        try (var temporary = TemporaryLab.open(options.requestedEngine().orElse(Engine.TURTLED), HEAP, 3)) {
+            var lab = temporary
+                    .live()
+                    .withLab(options.engineChoice().applyTo(temporary.live().lab()));
             lab.prepare(_ -> {}); // a missing engine is an error, and no reason to skip
-            var launcher =
-                    new IncidentLauncher(
-                            IncidentHost.of(options, lab),
-                            new LessonTarget(options.engineChoice(), false),
-                            new SecureRandom());
+            var launcher = new IncidentLauncher(
+                    IncidentHost.of(options, lab), new LessonTarget(options.engineChoice(), false), new SecureRandom());
             var obstacle = launcher.obstacle(incident);
             if (obstacle.isPresent()) {
                 options.session().streams().out().println("skip   " + obstacle.get());

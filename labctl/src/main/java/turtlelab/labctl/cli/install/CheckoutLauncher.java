@@ -10,8 +10,7 @@ import turtlelab.labctl.install.LabctlInstaller;
 final class CheckoutLauncher {
 
     /** The message for when no launcher has passed its path. */
-    static final String PACKAGED =
-            "This labctl came with a package: its package manager installs and removes it.";
+    static final String PACKAGED = "This labctl came with a package: its package manager installs and removes it.";
 
     private CheckoutLauncher() {}
 

@@ -18,12 +18,14 @@ import turtlelab.labctl.install.CompletionShell;
         footer = {"%nExample:", "  labctl completion bash"})
 public final class CompletionCommand implements Runnable {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")
     private CompletionShell shell = CompletionShell.BASH;
 
-    @Spec private @Nullable CommandSpec spec;
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Override
     public void run() {

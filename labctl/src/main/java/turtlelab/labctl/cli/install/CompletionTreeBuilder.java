@@ -23,7 +23,9 @@ final class CompletionTreeBuilder {
         return new CommandTree(
                 path,
                 CommandTree.brief(command.usageMessage().header()),
-                command.options().stream().flatMap(CompletionTreeBuilder::options).toList(),
+                command.options().stream()
+                        .flatMap(CompletionTreeBuilder::options)
+                        .toList(),
                 command.helpCommand() ? helpTopics(command, path) : subcommands(command, path),
                 command.positionalParameters().stream()
                         .anyMatch(it -> it.paramLabel().equals(NODE)));
@@ -51,17 +53,14 @@ final class CompletionTreeBuilder {
 
     private static Stream<CommandTree.Option> options(OptionSpec option) {
         var candidates = option.completionCandidates();
-        List<String> values =
-                candidates == null
-                        ? List.of()
-                        : StreamSupport.stream(candidates.spliterator(), false).toList();
+        List<String> values = candidates == null
+                ? List.of()
+                : StreamSupport.stream(candidates.spliterator(), false).toList();
         return Stream.of(option.names())
-                .map(
-                        name ->
-                                new CommandTree.Option(
-                                        name,
-                                        CommandTree.brief(option.description()),
-                                        option.arity().max() > 0,
-                                        values));
+                .map(name -> new CommandTree.Option(
+                        name,
+                        CommandTree.brief(option.description()),
+                        option.arity().max() > 0,
+                        values));
     }
 }

@@ -14,16 +14,17 @@ import turtlelab.labctl.install.ShellSetupHints;
 @Command(
         name = "install",
         header = "Put labctl and its completion where your shell finds them.",
-        description =
-                "Installs a link to this labctl in ~/.local/bin, and completion for bash, zsh and"
-                    + " fish; as root for all users, in /usr/local. Other programs' files are left"
-                    + " alone. Repeat it after an update, so that new commands are completed too.",
+        description = "Installs a link to this labctl in ~/.local/bin, and completion for bash, zsh and"
+                + " fish; as root for all users, in /usr/local. Other programs' files are left"
+                + " alone. Repeat it after an update, so that new commands are completed too.",
         footer = {"%nExample:", "  labctl install"})
 public final class InstallCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
-    @Spec private @Nullable CommandSpec spec;
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() {
@@ -32,10 +33,9 @@ public final class InstallCommand implements Callable<Integer> {
             run.printErr(CheckoutLauncher.PACKAGED);
             return ExitCodes.OK;
         }
-        var installer = CheckoutLauncher.installation(launcher.get(), run.session().environment());
-        installer
-                .install(CompletionTreeBuilder.of(spec.root()))
-                .forEach(it -> run.print("installed " + it));
+        var installer =
+                CheckoutLauncher.installation(launcher.get(), run.session().environment());
+        installer.install(CompletionTreeBuilder.of(spec.root())).forEach(it -> run.print("installed " + it));
         new ShellSetupHints(installer.paths(), run.session().environment())
                 .lines()
                 .forEach(run::printErr);

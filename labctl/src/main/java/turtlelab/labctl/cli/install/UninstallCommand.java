@@ -14,7 +14,8 @@ import turtlelab.labctl.cli.support.SessionMixin;
         footer = {"%nExample:", "  labctl uninstall"})
 public final class UninstallCommand implements Callable<Integer> {
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Override
     public Integer call() {
@@ -23,9 +24,9 @@ public final class UninstallCommand implements Callable<Integer> {
             run.printErr(CheckoutLauncher.PACKAGED);
             return ExitCodes.OK;
         }
-        var removed =
-                CheckoutLauncher.installation(launcher.get(), run.session().environment())
-                        .uninstall();
+        var removed = CheckoutLauncher.installation(
+                        launcher.get(), run.session().environment())
+                .uninstall();
         removed.forEach(it -> run.print("removed " + it));
         if (removed.isEmpty()) {
             run.printErr("Nothing was installed: nothing to remove.");

@@ -14,7 +14,8 @@ import turtlelab.labctl.lab.kube.KubeControlPlane;
         description = "Its objects stay in the lab, below /registry. Safe to repeat.",
         footer = {"%nExamples:", "  labctl kube down"})
 final class KubeDownCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Override
     public Integer call() throws InterruptedException {

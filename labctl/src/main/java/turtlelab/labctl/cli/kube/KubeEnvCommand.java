@@ -18,7 +18,8 @@ import turtlelab.labctl.provider.ClientVariables;
         description = "For a shell: eval \"$(labctl kube env)\"",
         footer = {"%nExamples:", "  labctl kube env", "  labctl kube env --json"})
 final class KubeEnvCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -33,8 +34,7 @@ final class KubeEnvCommand implements Callable<Integer> {
         if (json) {
             out.println(Json.write(kube.environment()));
         } else {
-            kube.environment()
-                    .forEach((name, value) -> out.println(ClientVariables.export(name, value)));
+            kube.environment().forEach((name, value) -> out.println(ClientVariables.export(name, value)));
             var session = options.session();
             session.context()
                     .programLocator()

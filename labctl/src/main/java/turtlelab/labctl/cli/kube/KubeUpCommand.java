@@ -24,8 +24,7 @@ import turtlelab.labctl.tools.ToolVersion;
         name = "up",
         header = "Start a kube-apiserver on the lab, and wait until it is ready.",
         description =
-                "It comes from the PATH, listens on loopback, and has generated credentials. Safe"
-                        + " to repeat.",
+                "It comes from the PATH, listens on loopback, and has generated credentials. Safe" + " to repeat.",
         footer = {
             "%nExamples:",
             "  labctl kube up",
@@ -33,9 +32,11 @@ import turtlelab.labctl.tools.ToolVersion;
             "  labctl kube up -- --etcd-compaction-interval=10s"
         })
 final class KubeUpCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+    @Mixin
+    private final TimeoutOption timeout = new TimeoutOption();
 
     @Option(names = "--controllers", description = "Also start kube-controller-manager.")
     private boolean controllers;
@@ -46,10 +47,7 @@ final class KubeUpCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Parameters(
-            arity = "0..*",
-            paramLabel = "FLAG",
-            description = "After --: more flags of kube-apiserver.")
+    @Parameters(arity = "0..*", paramLabel = "FLAG", description = "After --: more flags of kube-apiserver.")
     private List<String> flags = List.of();
 
     @Override
@@ -59,23 +57,14 @@ final class KubeUpCommand implements Callable<Integer> {
         }
         var lab = options.existing();
         var kube = new KubeControlPlane(lab);
-        var _ =
-                new ToolOffer(options.session())
-                        .offer(
-                                new ToolVersion(
-                                        Tool.KUBERNETES,
-                                        "")); // else the start says what is missing
-        try (var progress =
-                options.session()
-                        .progress("`labctl kube up` continues, `labctl kube down` removes it.")) {
-            kube.start(
-                    new KubeControlPlane.Options(port, controllers, flags, timeout.limit(lab)),
-                    progress);
+        var _ = new ToolOffer(options.session())
+                .offer(new ToolVersion(Tool.KUBERNETES, "")); // else the start says what is missing
+        try (var progress = options.session().progress("`labctl kube up` continues, `labctl kube down` removes it.")) {
+            kube.start(new KubeControlPlane.Options(port, controllers, flags, timeout.limit(lab)), progress);
         }
         var out = options.session().streams().out();
         if (json) {
-            out.println(
-                    Json.write(Map.of("server", kube.url(), "environment", kube.environment())));
+            out.println(Json.write(Map.of("server", kube.url(), "environment", kube.environment())));
         } else {
             out.printf(
                     "Kubernetes is ready at %s.%nTry next:%n  eval \"$(labctl kube env)\"%n "

@@ -33,16 +33,17 @@ import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** The base class of the {@code labctl lesson} commands. */
 abstract class BaseLessonCommand implements Callable<Integer> {
-    @Mixin private final LabOptions options = new LabOptions();
-    @Spec private @Nullable CommandSpec spec;
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Override
     public final Integer call() throws InterruptedException {
         var parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
-        if (!choosesTarget()
-                && (parsed.hasMatchedOption("--engine") || parsed.hasMatchedOption("--driver"))) {
-            throw OptionValues.invalid(
-                    "--engine and --driver belong to `labctl lesson start`: leave them out");
+        if (!choosesTarget() && (parsed.hasMatchedOption("--engine") || parsed.hasMatchedOption("--driver"))) {
+            throw OptionValues.invalid("--engine and --driver belong to `labctl lesson start`: leave them out");
         }
         try {
             if (!parsed.hasMatchedOption("--json") && showsNotice()) {
@@ -50,8 +51,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
             }
             return execute();
         } catch (InvalidLessonException | RefusedLineException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -72,8 +72,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     final LessonTarget chosenTarget() {
         var driver = options.requestedDriver().orElse(LocalDriver.NAME);
         if (!driver.equals(LocalDriver.NAME) && !driver.equals(VagrantDriver.NAME)) {
-            throw OptionValues.invalid(
-                    "--driver %s: lessons run on local or vagrant".formatted(driver));
+            throw OptionValues.invalid("--driver %s: lessons run on local or vagrant".formatted(driver));
         }
         options.engineChoice().binary().ifPresent(new ToolOffer(session())::requireEtcd);
         return new LessonTarget(options.engineChoice(), driver.equals(VagrantDriver.NAME));
@@ -108,11 +107,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     static LessonSession currentState(LessonController runner) throws InterruptedException {
         return runner.checker()
                 .check()
-                .orElseThrow(
-                        () ->
-                                OptionValues.invalid(
-                                        "no lesson runs here: begin with `labctl lesson start"
-                                                + " first-cluster`, or see `labctl lesson list`"));
+                .orElseThrow(() -> OptionValues.invalid("no lesson runs here: begin with `labctl lesson start"
+                        + " first-cluster`, or see `labctl lesson list`"));
     }
 
     /** Checks the step, and counts that as an attempt. */
@@ -126,20 +122,12 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     }
 
     /** Begins a lesson in the learner's language, and shows this step of it. */
-    final int begin(
-            RawLesson rawLesson,
-            Optional<Path> origin,
-            LessonTarget target,
-            boolean replace,
-            int step)
+    final int begin(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace, int step)
             throws InterruptedException {
         var lesson = rawLesson.parse(); // reports errors with the author's file names
-        var _ =
-                new LessonPrograms(context().programs(), lesson, target)
-                        .missingTools().stream()
-                                .allMatch(
-                                        new ToolOffer(session())
-                                                ::offer); // else the start says what is missing
+        var _ = new LessonPrograms(context().programs(), lesson, target)
+                .missingTools().stream()
+                        .allMatch(new ToolOffer(session())::offer); // else the start says what is missing
         var runner = new LessonController(context());
         runner.start(finder().localize(rawLesson), origin, target, replace, step);
         store().dropNotice();
@@ -162,20 +150,13 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         all.put("deadEnd", state.isDeadEnd());
         all.put("commands", state.commands());
         state.result().ifPresent(it -> all.put("result", it));
-        state.question()
-                .ifPresent(
-                        it ->
-                                all.put(
-                                        "question",
-                                        Map.of("ask", it.ask(), "choices", it.choices())));
+        state.question().ifPresent(it -> all.put("question", Map.of("ask", it.ask(), "choices", it.choices())));
         return Json.write(all);
     }
 
     /** The option of commands that create a lab. */
     static final class ReplaceOption {
-        @Option(
-                names = "--replace",
-                description = "Replace the lab even if it has keys that no lesson created.")
+        @Option(names = "--replace", description = "Replace the lab even if it has keys that no lesson created.")
         boolean enabled;
     }
 }

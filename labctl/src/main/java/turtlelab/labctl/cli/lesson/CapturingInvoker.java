@@ -22,12 +22,7 @@ public record CapturingInvoker(CommandInvoker invoker, CliSession session) {
         var environment = new HashMap<>(session.environment());
         // etcdctl rejects a flag beside its variable.
         boolean keepsTimeouts = args.stream().noneMatch(it -> it.contains("-timeout"));
-        environment
-                .keySet()
-                .removeIf(
-                        it ->
-                                it.startsWith("ETCDCTL_")
-                                        && !(keepsTimeouts && it.endsWith("_TIMEOUT")));
+        environment.keySet().removeIf(it -> it.startsWith("ETCDCTL_") && !(keepsTimeouts && it.endsWith("_TIMEOUT")));
         var streams = new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print);
         var quiet = session.with(streams, Terminal.none()).with(environment);
         return new LessonHost.CommandResult(invoker.call(quiet, args), output.toString(UTF_8));

@@ -78,8 +78,7 @@ public final class CliLessonContext implements LessonHost {
 
     /** Runs a command in this folder. */
     CommandResult runIn(Path where, List<String> args, String input) {
-        return new CapturingInvoker(options.invoker(), options.session().in(where))
-                .run(args, input);
+        return new CapturingInvoker(options.invoker(), options.session().in(where)).run(args, input);
     }
 
     @Override

@@ -32,25 +32,20 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
             } // before a lab is replaced
             return catalog;
         } catch (InvalidLessonException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
     }
 
     private LessonCatalog load(Optional<Path> origin) {
         var programs = session.context().programLocator();
         if (origin.isEmpty()) {
-            return findsIncidents
-                    ? BuiltInLessons.incidents(programs)
-                    : BuiltInLessons.of(programs);
+            return findsIncidents ? BuiltInLessons.incidents(programs) : BuiltInLessons.of(programs);
         }
         var all = LessonCatalog.at(origin.get());
         var wanted = findsIncidents ? all.incidents() : all.lessons();
         if (wanted.sources().isEmpty()) {
-            throw OptionValues.invalid(
-                    "%s holds no %s: use `labctl %s` for it"
-                            .formatted(
-                                    origin.get(), kind(), findsIncidents ? "lesson" : "incident"));
+            throw OptionValues.invalid("%s holds no %s: use `labctl %s` for it"
+                    .formatted(origin.get(), kind(), findsIncidents ? "lesson" : "incident"));
         }
         return wanted;
     }
@@ -79,20 +74,18 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
         if (wanted.isEmpty()) {
             return catalog.sources();
         }
-        return List.of(
-                catalog.find(wanted.get()).orElseThrow(() -> unknown(wanted.get(), catalog)));
+        return List.of(catalog.find(wanted.get()).orElseThrow(() -> unknown(wanted.get(), catalog)));
     }
 
     /** Keeps only the text in the learner's language. */
     public RawLesson localize(RawLesson files) {
         var variables = session.environment();
-        var locale =
-                Stream.of(
-                                UserLocale.lcAll(variables),
-                                variables.getOrDefault("LC_MESSAGES", ""),
-                                variables.getOrDefault("LANG", ""))
-                        .filter(it -> !it.isEmpty())
-                        .findFirst();
+        var locale = Stream.of(
+                        UserLocale.lcAll(variables),
+                        variables.getOrDefault("LC_MESSAGES", ""),
+                        variables.getOrDefault("LANG", ""))
+                .filter(it -> !it.isEmpty())
+                .findFirst();
         return files.localized(locale.orElse("").replaceFirst("[^a-z].*", ""));
     }
 
@@ -100,8 +93,7 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
     public String createTemplate(String name) throws IOException {
         var folder = session.folder().resolve(name).normalize();
         if (!String.valueOf(folder.getFileName()).matches(RawLesson.FOLDER)) {
-            throw OptionValues.invalid(
-                    name + ": use lowercase letters, digits and dashes, as in 01-my-" + kind());
+            throw OptionValues.invalid(name + ": use lowercase letters, digits and dashes, as in 01-my-" + kind());
         }
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw OptionValues.invalid(name + " already exists: choose another name");
@@ -109,24 +101,20 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
         Files.createDirectories(folder);
         for (var file : List.of(RawLesson.RULES, RawLesson.TEXT)) {
             try (var template =
-                    ExerciseFinder.class.getResourceAsStream(
-                            "/turtlelab/labctl/cli/%s/%s".formatted(kind(), file))) {
+                    ExerciseFinder.class.getResourceAsStream("/turtlelab/labctl/cli/%s/%s".formatted(kind(), file))) {
                 Files.copy(Objects.requireNonNull(template), folder.resolve(file));
             }
         }
-        var advice =
-                "Edit %1$s/lesson.yaml and %1$s/text.md. Then test it with `labctl %2$s test %1$s`,"
-                        + " and try it with `labctl %2$s start %1$s`.";
+        var advice = "Edit %1$s/lesson.yaml and %1$s/text.md. Then test it with `labctl %2$s test %1$s`,"
+                + " and try it with `labctl %2$s start %1$s`.";
         return advice.formatted(name.contains("/") ? name : "./" + name, kind());
     }
 
     private LabException unknown(String arg, LessonCatalog catalog) {
-        var advice =
-                Spelling.nearest(arg, catalog.names())
-                        .map("did you mean '%s'?"::formatted)
-                        .orElse("see `labctl %s list`".formatted(kind()));
-        return OptionValues.invalid(
-                "there is no %s, folder or pack '%s': %s".formatted(kind(), arg, advice));
+        var advice = Spelling.nearest(arg, catalog.names())
+                .map("did you mean '%s'?"::formatted)
+                .orElse("see `labctl %s list`".formatted(kind()));
+        return OptionValues.invalid("there is no %s, folder or pack '%s': %s".formatted(kind(), arg, advice));
     }
 
     private String kind() {

@@ -16,10 +16,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
 final class LessonAnswerCommand extends BaseLessonCommand {
     private static final int MAX_LENGTH = 1000;
 
-    @Parameters(
-            arity = "1..*",
-            paramLabel = "TEXT",
-            description = "Your answer; case does not matter.")
+    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "Your answer; case does not matter.")
     private List<String> words = List.of();
 
     @Override

@@ -12,9 +12,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
         description = "Exits with 0 when it is done, else with 7.",
         footer = {"%nExamples:", "  labctl lesson check", "  labctl lesson check --all"})
 final class LessonCheckCommand extends BaseLessonCommand {
-    @Option(
-            names = "--all",
-            description = "Show everything that is missing, not only the first item.")
+    @Option(names = "--all", description = "Show everything that is missing, not only the first item.")
     private boolean all;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -33,11 +33,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
             LessonTestCommand.class,
             LessonPackCommand.class,
         },
-        footer = {
-            "%nExamples:",
-            "  labctl lesson start first-cluster",
-            "  labctl lesson check",
-            "  labctl lesson next"
+        footer = {"%nExamples:", "  labctl lesson start first-cluster", "  labctl lesson check", "  labctl lesson next"
         })
 public final class LessonCommand extends BaseLessonCommand {
     @Override
@@ -47,16 +43,14 @@ public final class LessonCommand extends BaseLessonCommand {
             printer().show(state.get());
         } else {
             var finished = store().finished();
-            var next =
-                    finder().catalog(Optional.empty()).names().stream()
-                            .filter(it -> !finished.contains(it))
-                            .findFirst();
+            var next = finder().catalog(Optional.empty()).names().stream()
+                    .filter(it -> !finished.contains(it))
+                    .findFirst();
             printer()
-                    .print(
-                            "No lesson runs here. "
-                                    + next.map("Begin with `labctl lesson start %s`. "::formatted)
-                                            .orElse("")
-                                    + "`labctl lesson list` shows all.");
+                    .print("No lesson runs here. "
+                            + next.map("Begin with `labctl lesson start %s`. "::formatted)
+                                    .orElse("")
+                            + "`labctl lesson list` shows all.");
         }
         return ExitCodes.OK;
     }

@@ -15,16 +15,14 @@ final class LessonHintCommand extends BaseLessonCommand {
         var runner = new LessonController(context());
         var seen = currentState(runner);
         int all = seen.step().hints().size();
-        var hints =
-                runner.checker()
-                        .update(seen, it -> it.here().hints() < all ? it.hinted() : it)
-                        .hints();
+        var hints = runner.checker()
+                .update(seen, it -> it.here().hints() < all ? it.hinted() : it)
+                .hints();
         for (int i = 0; i < hints.size(); i++) {
             printer().print("Hint %d of %d: ".formatted(i + 1, all), hints.get(i));
         }
         if (hints.size() == all) {
-            printer()
-                    .print("There are no more hints. `labctl lesson solve` does the step for you.");
+            printer().print("There are no more hints. `labctl lesson solve` does the step for you.");
         }
         return ExitCodes.OK;
     }

@@ -19,10 +19,7 @@ import turtlelab.labctl.render.TerminalTable;
         header = "List the lessons, and which of them you have finished.",
         footer = {"%nExamples:", "  labctl lesson list", "  labctl lesson list course.zip"})
 final class LessonListCommand extends BaseLessonCommand {
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "PACK",
-            description = "A pack or a folder; else labctl's own lessons.")
+    @Parameters(arity = "0..1", paramLabel = "PACK", description = "A pack or a folder; else labctl's own lessons.")
     private @Nullable Path pack;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -42,7 +39,8 @@ final class LessonListCommand extends BaseLessonCommand {
     @Override
     int execute() {
         var catalog = finder().catalog(Optional.ofNullable(pack).map(session().folder()::resolve));
-        var rows = catalog.sources().stream().map(RawLesson::parse).map(this::row).toList();
+        var rows =
+                catalog.sources().stream().map(RawLesson::parse).map(this::row).toList();
         if (json) {
             printer().line(Json.write(rows));
             return ExitCodes.OK;
@@ -50,28 +48,20 @@ final class LessonListCommand extends BaseLessonCommand {
         var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TRACK", "TITLE");
         for (int i = 0; i < rows.size(); i++) {
             var row = rows.get(i);
-            table.row(
-                    "" + (i + 1),
-                    row.name(),
-                    "" + row.minutes(),
-                    row.state(),
-                    row.track(),
-                    row.title());
+            table.row("" + (i + 1), row.name(), "" + row.minutes(), row.state(), row.track(), row.title());
         }
         table.lines(session().terminal().width()).forEach(printer()::line);
         context()
                 .showProgress(
-                        "Begin one with `labctl lesson start %sLESSON`."
-                                .formatted(pack == null ? "" : pack + " "));
+                        "Begin one with `labctl lesson start %sLESSON`.".formatted(pack == null ? "" : pack + " "));
         return ExitCodes.OK;
     }
 
     private Row row(Lesson lesson) {
-        var state =
-                store().progress()
-                        .filter(it -> it.lesson().equals(lesson.name()) && !it.isFinished())
-                        .map(it -> "step %d/%d".formatted(it.step(), it.steps()))
-                        .orElse(store().finished().contains(lesson.name()) ? "finished" : "-");
+        var state = store().progress()
+                .filter(it -> it.lesson().equals(lesson.name()) && !it.isFinished())
+                .map(it -> "step %d/%d".formatted(it.step(), it.steps()))
+                .orElse(store().finished().contains(lesson.name()) ? "finished" : "-");
         return new Row(
                 lesson.name(),
                 lesson.title(),

@@ -11,12 +11,12 @@ import turtlelab.labctl.teach.lesson.LessonPrograms;
 @Command(
         name = "next",
         header = "Go on to the next step, or to the next lesson.",
-        description =
-                "If the step is not done, it shows what is missing and exits with 7. Run it again"
-                        + " to skip the step.",
+        description = "If the step is not done, it shows what is missing and exits with 7. Run it again"
+                + " to skip the step.",
         footer = {"%nExample:", "  labctl lesson next"})
 final class LessonNextCommand extends BaseLessonCommand {
-    @Mixin private final ReplaceOption replace = new ReplaceOption();
+    @Mixin
+    private final ReplaceOption replace = new ReplaceOption();
 
     @Override
     int execute() throws InterruptedException {
@@ -25,10 +25,7 @@ final class LessonNextCommand extends BaseLessonCommand {
         var progress = state.progress();
         if (!progress.met() && !progress.here().told()) {
             printer()
-                    .print(
-                            LessonPrinter.position(
-                                            runner.checker().update(state, LessonProgress::told))
-                                    + ". Not yet:");
+                    .print(LessonPrinter.position(runner.checker().update(state, LessonProgress::told)) + ". Not yet:");
             printer().print("  ", state.unmet().getFirst());
             printer().print("To skip this step, run `labctl lesson next` again.");
             return ExitCodes.CHECK_FAILED;
@@ -51,22 +48,19 @@ final class LessonNextCommand extends BaseLessonCommand {
         var next = finder().catalog(origin).after(name);
         if (next.isPresent()) {
             var target = store().target();
-            var obstacle =
-                    new LessonPrograms(context().programs(), next.get().parse(), target).obstacle();
+            var obstacle = new LessonPrograms(context().programs(), next.get().parse(), target).obstacle();
             if (obstacle.isPresent()) {
                 printer()
-                        .print(
-                                ("The next lesson is `labctl lesson start %s`, but %s."
-                                                + " `labctl lesson list` shows the others.")
-                                        .formatted(next.get().name(), obstacle.get()));
+                        .print(("The next lesson is `labctl lesson start %s`, but %s."
+                                        + " `labctl lesson list` shows the others.")
+                                .formatted(next.get().name(), obstacle.get()));
                 return ExitCodes.OK;
             }
             return begin(next.get(), origin, target, replace.enabled, 1);
         }
         printer()
-                .print(
-                        "That was the last lesson. `labctl lesson list` shows what you have"
-                                + " finished; `labctl lesson stop` takes the lab down.");
+                .print("That was the last lesson. `labctl lesson list` shows what you have"
+                        + " finished; `labctl lesson stop` takes the lab down.");
         return ExitCodes.OK;
     }
 }

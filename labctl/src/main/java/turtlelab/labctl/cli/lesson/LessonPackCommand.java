@@ -30,19 +30,12 @@ final class LessonPackCommand extends BaseLessonCommand {
     @Override
     int execute() throws IOException {
         if (!pack.endsWith(".zip")) {
-            throw OptionValues.invalid(
-                    pack + ": the first argument must be the pack, ending in .zip");
+            throw OptionValues.invalid(pack + ": the first argument must be the pack, ending in .zip");
         }
         var here = session().folder();
-        var catalog =
-                new LessonCatalog(
-                        folders.stream()
-                                .flatMap(
-                                        it ->
-                                                LessonCatalog.at(here.resolve(it).normalize())
-                                                        .sources()
-                                                        .stream())
-                                .toList());
+        var catalog = new LessonCatalog(folders.stream()
+                .flatMap(it -> LessonCatalog.at(here.resolve(it).normalize()).sources().stream())
+                .toList());
         Files.write(here.resolve(pack), LessonPack.of(catalog));
         printer().print("%s holds %s.".formatted(pack, String.join(", ", catalog.names())));
         var kind = catalog.lessons().sources().isEmpty() ? "incident" : "lesson";

@@ -20,25 +20,19 @@ final class LessonPredictCommand extends BaseLessonCommand {
     int execute() throws InterruptedException {
         var runner = new LessonController(context());
         var state = currentState(runner);
-        var answers =
-                state.prediction()
-                        .orElseThrow(
-                                () ->
-                                        OptionValues.invalid(
-                                                "this step has no question: see `labctl lesson`"))
-                        .answers();
+        var answers = state.prediction()
+                .orElseThrow(() -> OptionValues.invalid("this step has no question: see `labctl lesson`"))
+                .answers();
         if (number < 1 || number > answers.size()) {
-            throw OptionValues.invalid(
-                    "there is no answer %d: use 1 to %d".formatted(number, answers.size()));
+            throw OptionValues.invalid("there is no answer %d: use 1 to %d".formatted(number, answers.size()));
         }
         var updated = runner.checker().update(state, it -> it.predicted(number));
         if (updated.progress().met()) {
             printer().completed(updated);
         } else {
             printer()
-                    .print(
-                            "You expect: %s. Now try it, then `labctl lesson check`."
-                                    .formatted(answers.get(number - 1)));
+                    .print("You expect: %s. Now try it, then `labctl lesson check`."
+                            .formatted(answers.get(number - 1)));
         }
         return ExitCodes.OK;
     }

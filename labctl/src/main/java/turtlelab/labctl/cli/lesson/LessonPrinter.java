@@ -24,13 +24,10 @@ record LessonPrinter(CliSession session) {
         }
         line("== " + position(state) + " ==");
         line("");
-        state.result()
-                .filter(_ -> !progress.met())
-                .ifPresent(
-                        it -> {
-                            print(it);
-                            line("");
-                        });
+        state.result().filter(_ -> !progress.met()).ifPresent(it -> {
+            print(it);
+            line("");
+        });
         var parts = LessonMarkdown.splitAfterFirstBlock(state.text());
         print(parts.getFirst());
         state.prediction().filter(_ -> !progress.met()).ifPresent(this::printQuestion);
@@ -52,7 +49,10 @@ record LessonPrinter(CliSession session) {
         var progress = state.progress();
         return "%s, step %d of %d: %s"
                 .formatted(
-                        progress.lesson(), progress.step(), progress.steps(), state.step().name());
+                        progress.lesson(),
+                        progress.step(),
+                        progress.steps(),
+                        state.step().name());
     }
 
     private void printQuestion(LabEvent.Prediction prediction) {
@@ -98,34 +98,28 @@ record LessonPrinter(CliSession session) {
 
     /** Prints only the outcome of a completed step. */
     void outcome(LessonSession state) {
-        print(
-                position(state)
-                        + (state.isRecorded() ? ". Recorded: there is no etcd here." : ". Done."));
+        print(position(state) + (state.isRecorded() ? ". Recorded: there is no etcd here." : ". Done."));
         state.result().ifPresent(this::print);
         state.prediction().ifPresent(this::printAnswer);
         if (state.progress().isFinished()) {
             line("");
-            print(
-                    "You have finished this lesson. "
-                            + state.placeholders().expand(state.lesson().why()));
+            print("You have finished this lesson. "
+                    + state.placeholders().expand(state.lesson().why()));
         }
     }
 
     private void printAnswer(LabEvent.Prediction prediction) {
         var right = prediction.answers().get(prediction.right().orElseThrow() - 1);
-        var guess =
-                prediction
-                        .chosen()
-                        .map(it -> prediction.answers().get(it - 1))
-                        .map(
-                                it ->
-                                        it.equals(right)
-                                                ? ", as you expected"
-                                                : " (you expected: " + it + ")")
-                        .orElse("");
+        var guess = prediction
+                .chosen()
+                .map(it -> prediction.answers().get(it - 1))
+                .map(it -> it.equals(right) ? ", as you expected" : " (you expected: " + it + ")")
+                .orElse("");
         line("");
         print(prediction.ask());
-        print("Answer: ", "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
+        print(
+                "Answer: ",
+                "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
     }
 
     /** Prints the teacher's messages, each sanitized to one line. */

@@ -12,7 +12,8 @@ import turtlelab.labctl.teach.lesson.LessonController;
         header = "Begin this lesson again, with a new lab.",
         footer = {"%nExample:", "  labctl lesson reset"})
 final class LessonResetCommand extends BaseLessonCommand {
-    @Mixin private final ReplaceOption replace = new ReplaceOption();
+    @Mixin
+    private final ReplaceOption replace = new ReplaceOption();
 
     @Override
     int execute() throws InterruptedException {

@@ -15,23 +15,17 @@ import turtlelab.labctl.teach.lesson.LessonController;
         description = "It creates a new lab, and replays the solutions of the earlier steps.",
         footer = {"%nExamples:", "  labctl lesson retry", "  labctl lesson retry --step 2"})
 final class LessonRetryCommand extends BaseLessonCommand {
-    @Mixin private final ReplaceOption replace = new ReplaceOption();
+    @Mixin
+    private final ReplaceOption replace = new ReplaceOption();
 
-    @Option(
-            names = "--step",
-            paramLabel = "N",
-            description = "The step to begin (default: this one).")
+    @Option(names = "--step", paramLabel = "N", description = "The step to begin (default: this one).")
     private @Nullable Integer step;
 
     @Override
     int execute() throws InterruptedException {
         var runner = new LessonController(context());
-        var progress =
-                store().progress()
-                        .orElseThrow(
-                                () ->
-                                        OptionValues.invalid(
-                                                "no lesson runs here: see `labctl lesson list`"));
+        var progress = store().progress()
+                .orElseThrow(() -> OptionValues.invalid("no lesson runs here: see `labctl lesson list`"));
         runner.retry(progress, step == null ? progress.step() : step, replace.enabled);
         printer().show(currentState(runner));
         return ExitCodes.OK;

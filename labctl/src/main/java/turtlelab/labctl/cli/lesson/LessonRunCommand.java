@@ -34,9 +34,7 @@ final class LessonRunCommand extends BaseLessonCommand {
             return ExitCodes.OK;
         }
         if (number < 1 || number > commands.size()) {
-            throw OptionValues.invalid(
-                    "this step has no command %d: `labctl lesson run` lists them"
-                            .formatted(number));
+            throw OptionValues.invalid("this step has no command %d: `labctl lesson run` lists them".formatted(number));
         }
         return runner.run(state, number, printer()::line) ? ExitCodes.OK : ExitCodes.UNAVAILABLE;
     }

@@ -17,9 +17,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
         description = "Exits with 7 if the step is still not done afterwards.",
         footer = {"%nExample:", "  labctl lesson solve"})
 final class LessonSolveCommand extends BaseLessonCommand {
-    @Option(
-            names = "--strict",
-            description = "Also fail if a command's exit status differs from the solution's.")
+    @Option(names = "--strict", description = "Also fail if a command's exit status differs from the solution's.")
     private boolean strict;
 
     @Option(
@@ -33,18 +31,14 @@ final class LessonSolveCommand extends BaseLessonCommand {
         var runner = new LessonController(context());
         var before = stateWithLab(runner);
         if (before.step().lines(variant).isEmpty()) {
-            throw OptionValues.invalid(
-                    "this step has no '%s': leave out --variant".formatted(variant));
+            throw OptionValues.invalid("this step has no '%s': leave out --variant".formatted(variant));
         }
         if (before.isDeadEnd() && variant.solves()) {
             context().showProgress("This step is at a dead end, so it begins again.");
             runner.retry(before.progress(), before.progress().step(), false);
             before = stateWithLab(runner);
         }
-        var failures =
-                before.progress().met()
-                        ? List.<String>of()
-                        : runner.solve(before, variant, printer()::line);
+        var failures = before.progress().met() ? List.<String>of() : runner.solve(before, variant, printer()::line);
         if (!variant.solves() && failures.isEmpty()) {
             return ExitCodes.OK;
         }
@@ -56,10 +50,7 @@ final class LessonSolveCommand extends BaseLessonCommand {
             return ExitCodes.OK;
         }
         Stream.concat(failures.stream(), state.unmet().stream()).forEach(context()::showProgress);
-        context()
-                .showProgress(
-                        "The lab is not as the solution expects: `labctl lesson retry` puts it"
-                                + " right.");
+        context().showProgress("The lab is not as the solution expects: `labctl lesson retry` puts it" + " right.");
         return ExitCodes.CHECK_FAILED;
     }
 }

@@ -11,9 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "start",
         header = "Begin a lesson: create its lab, and show its first step.",
-        description =
-                "Its lab replaces the existing one. A lab with keys that no lesson created is left"
-                        + " alone unless you pass --replace.",
+        description = "Its lab replaces the existing one. A lab with keys that no lesson created is left"
+                + " alone unless you pass --replace.",
         footer = {
             "%nExamples:",
             "  labctl lesson start first-cluster",
@@ -25,7 +24,8 @@ import picocli.CommandLine.Parameters;
             "  labctl lesson start course.zip my-lesson"
         })
 final class LessonStartCommand extends BaseLessonCommand {
-    @Mixin private final ReplaceOption replace = new ReplaceOption();
+    @Mixin
+    private final ReplaceOption replace = new ReplaceOption();
 
     @Option(
             names = "--step",
@@ -60,12 +60,7 @@ final class LessonStartCommand extends BaseLessonCommand {
                 .parse()
                 .after()
                 .filter(it -> !store().finished().contains(it))
-                .ifPresent(
-                        it ->
-                                printer()
-                                        .print(
-                                                "(This lesson builds on the lesson %s.)"
-                                                        .formatted(it)));
+                .ifPresent(it -> printer().print("(This lesson builds on the lesson %s.)".formatted(it)));
         return exit;
     }
 }

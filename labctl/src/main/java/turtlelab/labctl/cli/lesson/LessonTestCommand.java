@@ -23,16 +23,11 @@ import turtlelab.labctl.teach.lesson.LessonVerifier;
 @Command(
         name = "test",
         header = "Test lessons: each step fails before its solution, and passes after it.",
-        description =
-                "Runs each lesson with its solutions, resets it, and runs it with each step's wrong"
-                    + " attempt and alternative. A lesson that cannot run here is skipped with the"
-                    + " reason. It uses a temporary folder, so your progress is kept; if a lab is"
-                    + " running, use --seat. Exits with 7 when a lesson fails.",
-        footer = {
-            "%nExamples:",
-            "  labctl lesson test",
-            "  labctl lesson test quorum ./my-lesson --verbose --seat 9"
-        })
+        description = "Runs each lesson with its solutions, resets it, and runs it with each step's wrong"
+                + " attempt and alternative. A lesson that cannot run here is skipped with the"
+                + " reason. It uses a temporary folder, so your progress is kept; if a lab is"
+                + " running, use --seat. Exits with 7 when a lesson fails.",
+        footer = {"%nExamples:", "  labctl lesson test", "  labctl lesson test quorum ./my-lesson --verbose --seat 9"})
 final class LessonTestCommand extends BaseLessonCommand {
     @Parameters(
             arity = "0..*",
@@ -58,25 +53,20 @@ final class LessonTestCommand extends BaseLessonCommand {
         }
         var named = args.isEmpty() ? finder().catalog(Optional.empty()).names() : args;
         int failed = 0;
-        var candidates = named.stream().flatMap(this::candidates).filter(this::canRun).toList();
+        var candidates =
+                named.stream().flatMap(this::candidates).filter(this::canRun).toList();
         for (var candidate : candidates) {
             failed += passes(candidate) ? 0 : 1;
         }
         if (candidates.size() > 1) {
-            printer()
-                    .line(
-                            "%d of %d lessons passed."
-                                    .formatted(candidates.size() - failed, candidates.size()));
+            printer().line("%d of %d lessons passed.".formatted(candidates.size() - failed, candidates.size()));
         }
         return failed == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
     private boolean canRun(Candidate candidate) {
-        var obstacle =
-                new LessonPrograms(context().programs(), candidate.lesson(), chosenTarget())
-                        .obstacle();
-        obstacle.ifPresent(
-                it -> printer().line(candidate.lesson().name() + " is skipped, since " + it));
+        var obstacle = new LessonPrograms(context().programs(), candidate.lesson(), chosenTarget()).obstacle();
+        obstacle.ifPresent(it -> printer().line(candidate.lesson().name() + " is skipped, since " + it));
         return obstacle.isEmpty();
     }
 
@@ -84,14 +74,10 @@ final class LessonTestCommand extends BaseLessonCommand {
         var origin = finder().origin(source);
         var catalog = finder().catalog(origin);
         return origin.isEmpty()
-                ? catalog.find(source).stream()
-                        .map(it -> new Candidate(it.parse(), List.of(it.name())))
+                ? catalog.find(source).stream().map(it -> new Candidate(it.parse(), List.of(it.name())))
                 : catalog.sources().stream()
-                        .map(
-                                it ->
-                                        new Candidate(
-                                                it.parse(),
-                                                List.of(origin.get().toString(), it.folder())));
+                        .map(it ->
+                                new Candidate(it.parse(), List.of(origin.get().toString(), it.folder())));
     }
 
     private boolean passes(Candidate candidate) throws IOException, InterruptedException {
@@ -100,15 +86,13 @@ final class LessonTestCommand extends BaseLessonCommand {
         var folder = Files.createTempDirectory("lesson").toRealPath();
         Files.writeString(folder.resolve(LabFile.NAME), "nodes: 3\n");
         long began = context.time().nanos();
-        var tester =
-                new LessonVerifier(
-                        args -> context.runIn(folder, args, ""),
-                        verbose ? printer()::line : _ -> {},
-                        stage -> context.showProgress(name + ": " + stage));
+        var tester = new LessonVerifier(
+                args -> context.runIn(folder, args, ""),
+                verbose ? printer()::line : _ -> {},
+                stage -> context.showProgress(name + ": " + stage));
         Optional<String> failure;
         try (var _ =
-                CtrlCHandler.interruptsThisThread(
-                        () -> context.showProgress("labctl: interrupted. Cleaning up."))) {
+                CtrlCHandler.interruptsThisThread(() -> context.showProgress("labctl: interrupted. Cleaning up."))) {
             try {
                 var start = new ArrayList<>(candidate.args());
                 start.add("--engine=" + chosenTarget().choice());
@@ -118,10 +102,7 @@ final class LessonTestCommand extends BaseLessonCommand {
             }
         }
         long seconds = context.time().since(began).toSeconds();
-        printer()
-                .line(
-                        "%s %s (%d s)"
-                                .formatted(failure.isEmpty() ? "ok    " : "FAILED", name, seconds));
+        printer().line("%s %s (%d s)".formatted(failure.isEmpty() ? "ok    " : "FAILED", name, seconds));
         failure.ifPresent(it -> printer().line(it.indent(2).stripTrailing()));
         return failure.isEmpty();
     }
@@ -133,9 +114,7 @@ final class LessonTestCommand extends BaseLessonCommand {
         if (stopped.exit() == 0 && down.exit() == 0) {
             FileTree.remove(folder);
         } else {
-            context()
-                    .showProgress(
-                            "Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
+            context().showProgress("Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
         }
         if (interrupted) {
             throw new InterruptedException();

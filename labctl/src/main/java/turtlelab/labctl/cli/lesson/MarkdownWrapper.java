@@ -76,26 +76,25 @@ record MarkdownWrapper(int width) {
         for (var item : children(list)) {
             var marker = list instanceof OrderedList ? "  %d. ".formatted(number++) : "  * ";
             lines.addAll(
-                    LessonMarkdown.command(item)
-                            .map(MarkdownWrapper::listing)
-                            .orElseGet(() -> blocks(marker, item)));
+                    LessonMarkdown.command(item).map(MarkdownWrapper::listing).orElseGet(() -> blocks(marker, item)));
         }
         return lines;
     }
 
     private static List<String> table(TableBlock table) {
-        var rows =
-                children(table).stream()
-                        .flatMap(section -> children(section).stream())
-                        .map(row -> children(row).stream().map(MarkdownWrapper::spans).toList())
-                        .toList();
+        var rows = children(table).stream()
+                .flatMap(section -> children(section).stream())
+                .map(row -> children(row).stream().map(MarkdownWrapper::spans).toList())
+                .toList();
         var format = new StringBuilder();
         for (int i = 0; i < rows.getFirst().size(); i++) {
             int column = i;
             int widest = rows.stream().mapToInt(it -> it.get(column).length()).reduce(1, Math::max);
             format.append("  %-").append(widest).append('s');
         }
-        return rows.stream().map(row -> format.toString().formatted(row.toArray())).toList();
+        return rows.stream()
+                .map(row -> format.toString().formatted(row.toArray()))
+                .toList();
     }
 
     /** Sanitizes after parsing, because an HTML entity can stand for a control character. */
@@ -111,8 +110,9 @@ record MarkdownWrapper(int width) {
             case Code code -> "`" + code.getLiteral() + "`";
             case SoftLineBreak _, HardLineBreak _ -> " ";
             case Link link -> "%s (%s)".formatted(spans(link), link.getDestination());
-            case Delimited it when !it.getOpeningDelimiter().equals("**") ->
-                    it.getOpeningDelimiter() + spans(span) + it.getClosingDelimiter();
+            case Delimited it
+            when !it.getOpeningDelimiter().equals("**") ->
+                it.getOpeningDelimiter() + spans(span) + it.getClosingDelimiter();
             default -> spans(span);
         };
     }

@@ -19,30 +19,27 @@ import turtlelab.labctl.lab.action.AddNodeAction;
 @Command(
         name = "add",
         header = "Grow the cluster by one node: member add, create, start.",
-        description =
-                "The node takes the addresses after those of the last one. It joins as a learner"
-                    + " and is promoted when it has caught up, so writes never wait for it; if it"
-                    + " does not start in time it is removed again. Refuses while the cluster is"
-                    + " not healthy. `labctl compare add` shows what --voter does to a cluster of"
-                    + " one.",
+        description = "The node takes the addresses after those of the last one. It joins as a learner"
+                + " and is promoted when it has caught up, so writes never wait for it; if it"
+                + " does not start in time it is removed again. Refuses while the cluster is"
+                + " not healthy. `labctl compare add` shows what --voter does to a cluster of"
+                + " one.",
         footer = {"%nExamples:", "  labctl add", "  labctl add turtle4 --voter"})
 public final class AddCommand implements Callable<Integer> {
 
     private static final String INTERRUPT_HINT =
             "See `labctl status` and `labctl ctl member list` for how far it has got.";
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Option(
-            names = "--voter",
-            description = "Add it as a voter: it counts toward the quorum before it runs.")
+    @Mixin
+    private final TimeoutOption timeout = new TimeoutOption();
+
+    @Option(names = "--voter", description = "Add it as a voter: it counts toward the quorum before it runs.")
     private boolean voter;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "NAME",
-            description = "The new node's name (default: the next free one).")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The new node's name (default: the next free one).")
     private String name = "";
 
     @Override
@@ -51,9 +48,8 @@ public final class AddCommand implements Callable<Integer> {
         var session = options.session();
         var mode = new AddNodeAction.Options(!voter, Duration.ZERO, timeout.limit(lab));
         try (var progress = session.progress(INTERRUPT_HINT)) {
-            var node =
-                    new AddNodeAction(lab, progress, mode)
-                            .run(name.isEmpty() ? nextName(lab.lab().nodes()) : name);
+            var node = new AddNodeAction(lab, progress, mode)
+                    .run(name.isEmpty() ? nextName(lab.lab().nodes()) : name);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;

@@ -17,16 +17,14 @@ final class BinaryOption {
     @Option(
             names = "--binary",
             paramLabel = "FILE",
-            description =
-                    "The etcd to run, 3.4 to 3.7, or etcd@VERSION (at first: the one on the PATH).")
+            description = "The etcd to run, 3.4 to 3.7, or etcd@VERSION (at first: the one on the PATH).")
     private String binary = "";
 
     /** Takes the version that {@code --engine} names, and offers to download it. */
     void resolve(LabOptions options) {
         var named = options.engineChoice().binary();
         if (named.isPresent() && isGiven() && !named.get().equals(binary)) {
-            throw OptionValues.invalid(
-                    "--engine %s names a program too: leave out --binary".formatted(named.get()));
+            throw OptionValues.invalid("--engine %s names a program too: leave out --binary".formatted(named.get()));
         }
         binary = named.orElse(binary);
         new ToolOffer(options.session()).requireEtcd(binary);
@@ -42,8 +40,7 @@ final class BinaryOption {
             return lab;
         }
         if (lab.engine() != Engine.ETCD) {
-            throw OptionValues.invalid(
-                    "--binary chooses a real etcd: create the lab with --engine etcd");
+            throw OptionValues.invalid("--binary chooses a real etcd: create the lab with --engine etcd");
         }
         return lab.withBinary(
                 nodes,
@@ -60,8 +57,7 @@ final class BinaryOption {
         }
         if (lab.folder().isRecorded()) {
             throw LabException.refused(
-                    "this lab runs another etcd: `labctl restart --binary %s` upgrades it"
-                            .formatted(binary));
+                    "this lab runs another etcd: `labctl restart --binary %s` upgrades it".formatted(binary));
         }
         return lab.withLab(wanted);
     }

@@ -21,9 +21,7 @@ import turtlelab.labctl.setting.SettingsFormatter;
 @Command(
         name = "config",
         header = "Print the settings file of a node, or of all.",
-        description =
-                "Prints the file as it is on the node or, if the lab does not exist, as it would"
-                        + " be.",
+        description = "Prints the file as it is on the node or, if the lab does not exist, as it would" + " be.",
         footer = {
             "%nExamples:",
             "  labctl config",
@@ -32,13 +30,13 @@ import turtlelab.labctl.setting.SettingsFormatter;
         })
 public final class ConfigCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final NodeCountOption count = new NodeCountOption();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
-    @Parameters(
-            arity = "0..*",
-            paramLabel = "NODE",
-            description = "The nodes to show (default: all).")
+    @Mixin
+    private final NodeCountOption count = new NodeCountOption();
+
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes to show (default: all).")
     private List<String> names = List.of();
 
     @Option(
@@ -58,10 +56,9 @@ public final class ConfigCommand implements Callable<Integer> {
     public Integer call() {
         var existing = options.find();
         var lab = existing.orElseGet(() -> options.planned(count.value()));
-        var nodes =
-                names.isEmpty()
-                        ? lab.lab().nodes()
-                        : names.stream().map(lab.lab()::node).distinct().toList();
+        var nodes = names.isEmpty()
+                ? lab.lab().nodes()
+                : names.stream().map(lab.lab()::node).distinct().toList();
         var out = options.session().streams().out();
         for (var node : nodes) {
             out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
@@ -82,12 +79,7 @@ public final class ConfigCommand implements Callable<Integer> {
     private static NodeConf conf(LiveLab lab, NodeSpec node, Optional<LiveLab> existing) {
         return existing.filter(it -> it.isProvisioned(node))
                 .map(it -> it.conf(node))
-                .orElseGet(
-                        () ->
-                                NodeConf.of(
-                                        lab.lab(),
-                                        lab.driver(),
-                                        node,
-                                        BootstrapConfig.newCluster(lab.lab(), lab.driver())));
+                .orElseGet(() -> NodeConf.of(
+                        lab.lab(), lab.driver(), node, BootstrapConfig.newCluster(lab.lab(), lab.driver())));
     }
 }

@@ -28,9 +28,8 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "doctor",
         header = "Diagnose what keeps the lab from working, and suggest fixes.",
-        description =
-                "Checks Java, disk, memory, file limits, programs, ports, processes and what the"
-                        + " driver needs; changes nothing. Exits with 7 when there is a problem.",
+        description = "Checks Java, disk, memory, file limits, programs, ports, processes and what the"
+                + " driver needs; changes nothing. Exits with 7 when there is a problem.",
         footer = {
             "%nExamples:",
             "  labctl doctor",
@@ -43,8 +42,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(90);
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final NodeCountOption count = new NodeCountOption();
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final NodeCountOption count = new NodeCountOption();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -53,18 +55,15 @@ public final class DoctorCommand implements Callable<Integer> {
             names = "--report",
             arity = "0..1",
             paramLabel = "FILE",
-            description =
-                    "Write the findings, versions, configuration and recent logs to a new file"
-                            + " (default: labctl-doctor.txt), without keys or passwords. Prints its"
-                            + " path, and exits with 0 even if there is a problem.")
+            description = "Write the findings, versions, configuration and recent logs to a new file"
+                    + " (default: labctl-doctor.txt), without keys or passwords. Prints its"
+                    + " path, and exits with 0 even if there is a problem.")
     private @Nullable String report;
 
     @Option(
             names = "--agenda",
             paramLabel = "FILE",
-            description =
-                    "Also check that each item of this agenda can run: a file, half-day or"
-                            + " full-day.")
+            description = "Also check that each item of this agenda can run: a file, half-day or" + " full-day.")
     private @Nullable String agenda;
 
     @Option(
@@ -89,9 +88,8 @@ public final class DoctorCommand implements Callable<Integer> {
             var programs = session.context().programLocator();
             int wanted = Objects.requireNonNullElse(seats, 1);
             OptionValues.atLeast(1, "--seats", wanted);
-            findings.addAll(
-                    new AgendaCheck(AgendaPlan.load(agenda, session.folder(), programs), programs)
-                            .examine(wanted, new ResourceCheck(lab).availableMemory()));
+            findings.addAll(new AgendaCheck(AgendaPlan.load(agenda, session.folder(), programs), programs)
+                    .examine(wanted, new ResourceCheck(lab).availableMemory()));
         }
         long problems = findings.stream().filter(Diagnostic::isProblem).count();
         var out = session.streams().out();
@@ -112,12 +110,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var nodes = count.value();
         var err = session.streams().err();
         err.printf("Collecting the report; this takes at most %d s.%n", REPORT_TIMEOUT.toSeconds());
-        var collector =
-                new BugReport(
-                        options.labFile(),
-                        options.folder(),
-                        session.environment(),
-                        LabctlVersion.get());
+        var collector = new BugReport(options.labFile(), options.folder(), session.environment(), LabctlVersion.get());
         file.write(collector.collect(() -> options.planned(nodes), REPORT_TIMEOUT));
         err.println("Keys and passwords are removed, but read the file before you share it.");
         session.streams().out().println(file.path());
@@ -126,8 +119,7 @@ public final class DoctorCommand implements Callable<Integer> {
     /** A finding in JSON. */
     private record FindingJson(String level, String what, String cure) {
         static FindingJson of(Diagnostic diagnostic) {
-            return new FindingJson(
-                    diagnostic.level().toString(), diagnostic.what(), diagnostic.fix());
+            return new FindingJson(diagnostic.level().toString(), diagnostic.what(), diagnostic.fix());
         }
     }
 

@@ -16,26 +16,23 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
 @Command(
         name = "down",
         header = "Take the lab down: stop every node, remove its data and logs.",
-        description =
-                "Removes only what labctl created and recorded, including DNS records and the"
-                    + " remains of an interrupted `labctl up`. Nodes that do not exit in time are"
-                    + " killed. Safe to repeat.",
+        description = "Removes only what labctl created and recorded, including DNS records and the"
+                + " remains of an interrupted `labctl up`. Nodes that do not exit in time are"
+                + " killed. Safe to repeat.",
         footer = {"%nExample:", "  labctl down"})
 public final class DownCommand implements Callable<Integer> {
 
-    private static final String INTERRUPT_HINT =
-            "What is left stays recorded: `labctl down` continues.";
-    private static final String STILL_OPEN =
-            "An incident is still open: `labctl incident finish --give-up` ends it.";
+    private static final String INTERRUPT_HINT = "What is left stays recorded: `labctl down` continues.";
+    private static final String STILL_OPEN = "An incident is still open: `labctl incident finish --give-up` ends it.";
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description =
-                    "Kill nodes that have not exited after this many seconds (${DEFAULT-VALUE}).")
+            description = "Kill nodes that have not exited after this many seconds (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override
@@ -44,10 +41,7 @@ public final class DownCommand implements Callable<Integer> {
         if (lab.isPresent()) {
             down(lab.get());
         } else {
-            options.session()
-                    .streams()
-                    .err()
-                    .println("No lab exists: nothing to remove." + options.seatHint());
+            options.session().streams().err().println("No lab exists: nothing to remove." + options.seatHint());
         }
         var incident = new IncidentStore(options.folder());
         if (incident.isOpen()) {

@@ -17,10 +17,9 @@ import turtlelab.labctl.lab.LiveLab;
 @CommandLine.Command(
         name = "exec",
         header = "Run a command on a node's machine.",
-        description =
-                "The command finds ETCDCTL_ENDPOINTS (this node), LAB_NODE, LAB_ADDRESS and"
-                    + " LAB_ENDPOINTS (all nodes) in its environment. Exits with the command's exit"
-                    + " code.",
+        description = "The command finds ETCDCTL_ENDPOINTS (this node), LAB_NODE, LAB_ADDRESS and"
+                + " LAB_ENDPOINTS (all nodes) in its environment. Exits with the command's exit"
+                + " code.",
         footer = {
             "%nExamples:",
             "  labctl exec turtle1 -- etcdctl endpoint status",
@@ -28,16 +27,13 @@ import turtlelab.labctl.lab.LiveLab;
         })
 public final class ExecCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(index = "0", paramLabel = "NODE", description = "Where to run it, or 'leader'.")
     private String name = "";
 
-    @Parameters(
-            index = "1..*",
-            arity = "1..*",
-            paramLabel = "COMMAND",
-            description = "What to run.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "What to run.")
     private List<String> args = List.of();
 
     @Override
@@ -50,16 +46,12 @@ public final class ExecCommand implements Callable<Integer> {
 
     /** Drops the optional {@code --} between the node and the command. */
     private static List<String> withoutDashes(List<String> args) {
-        return args.size() > 1 && args.getFirst().equals("--")
-                ? args.subList(1, args.size())
-                : args;
+        return args.size() > 1 && args.getFirst().equals("--") ? args.subList(1, args.size()) : args;
     }
 
     /** The client URLs as seen from the nodes. */
     private static String clientUrls(LiveLab lab) {
-        return lab.lab().nodes().stream()
-                .map(node -> lab.urls(node).client())
-                .collect(Collectors.joining(","));
+        return lab.lab().nodes().stream().map(node -> lab.urls(node).client()).collect(Collectors.joining(","));
     }
 
     private static Map<String, String> environment(LiveLab lab, NodeSpec node) {

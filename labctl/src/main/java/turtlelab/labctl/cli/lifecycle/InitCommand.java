@@ -27,32 +27,27 @@ import turtlelab.labctl.lab.LabFolder;
 @Command(
         name = "init",
         header = "Write a lab.yaml here, with a comment for each thing to change.",
-        description =
-                "A lab needs no file: without one `labctl up` creates three turtles. If a lab.yaml"
-                        + " exists, it is left unchanged and the exit code is 2.",
-        footer = {
-            "%nExamples:",
-            "  labctl init",
-            "  labctl init --nodes 5",
-            "  labctl init --driver vagrant"
-        })
+        description = "A lab needs no file: without one `labctl up` creates three turtles. If a lab.yaml"
+                + " exists, it is left unchanged and the exit code is 2.",
+        footer = {"%nExamples:", "  labctl init", "  labctl init --nodes 5", "  labctl init --driver vagrant"})
 public final class InitCommand implements Callable<Integer> {
 
     private static final String NOW = "%s is written: `labctl up` creates its lab.";
-    private static final String MACHINES =
-            "%s and a Vagrantfile are written: run `vagrant up`, then `labctl start`.";
+    private static final String MACHINES = "%s and a Vagrantfile are written: run `vagrant up`, then `labctl start`.";
     private static final String LATER =
             "%s is written. It takes effect after `labctl down`: the existing lab is unchanged.";
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final NodeCountOption count = new NodeCountOption();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final NodeCountOption count = new NodeCountOption();
 
     @Option(
             names = "--driver",
             paramLabel = "NAME",
-            description =
-                    "Where nodes run. For vagrant, the folder also gets a Vagrantfile and"
-                            + " everything that the machines install.")
+            description = "Where nodes run. For vagrant, the folder also gets a Vagrantfile and"
+                    + " everything that the machines install.")
     private Optional<String> driver = Optional.empty();
 
     @Override
@@ -65,13 +60,11 @@ public final class InitCommand implements Callable<Integer> {
         boolean isVagrant = driver.filter(VagrantDriver.NAME::equals).isPresent();
         if (isVagrant && !LabFile.exists(file)) {
             new VagrantProjectWriter(
-                            session.context().programLocator(), session.streams().err()::println)
+                            session.context().programLocator(),
+                            session.streams().err()::println)
                     .write(session.folder());
         }
-        write(
-                file,
-                driver.map(it -> LabFileTemplate.text(nodes, it))
-                        .orElse(LabFileTemplate.text(nodes)));
+        write(file, driver.map(it -> LabFileTemplate.text(nodes, it)).orElse(LabFileTemplate.text(nodes)));
         boolean labExists = LabFolder.beside(file, session.seat()).isRecorded();
         var next = isVagrant ? MACHINES : NOW;
         run.print((labExists ? LATER : next).formatted(file));
@@ -83,14 +76,10 @@ public final class InitCommand implements Callable<Integer> {
             Files.writeString(file, text, CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
             throw new LabException(
-                    LabException.Kind.REFUSED,
-                    "there is a %s already; it stays as it is".formatted(file),
-                    e);
+                    LabException.Kind.REFUSED, "there is a %s already; it stays as it is".formatted(file), e);
         } catch (IOException e) {
             throw new LabException(
-                    LabException.Kind.CONFIGURATION,
-                    "cannot write %s: %s".formatted(file, IoErrors.describe(e)),
-                    e);
+                    LabException.Kind.CONFIGURATION, "cannot write %s: %s".formatted(file, IoErrors.describe(e)), e);
         }
     }
 }

@@ -27,15 +27,15 @@ import turtlelab.labctl.render.TerminalTable;
 @Command(
         name = "labs",
         header = "List the labs on this machine: seat, user, health, folder.",
-        description =
-                "Shows the labs of all users. Health is a question mark if nodes are not on their"
-                        + " own loopback addresses, or require certificates; run `labctl status` in"
-                        + " that lab's folder instead.",
+        description = "Shows the labs of all users. Health is a question mark if nodes are not on their"
+                + " own loopback addresses, or require certificates; run `labctl status` in"
+                + " that lab's folder instead.",
         footer = {"%nExamples:", "  labctl labs", "  labctl labs --json"})
 public final class LabsCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -57,19 +57,21 @@ public final class LabsCommand implements Callable<Integer> {
     }
 
     private static List<Row> probe(List<LabRegistry.Entry> labs) throws InterruptedException {
-        var all = labs.stream().flatMap(it -> it.descriptor().endpoints().stream()).toList();
-        var own =
-                labs.stream()
-                        .map(LabRegistry.Entry::descriptor)
-                        .filter(LabDescriptor::livesOnLoopback)
-                        .flatMap(it -> it.endpoints().stream())
-                        .filter(it -> Collections.frequency(all, it) == 1)
-                        .toList();
+        var all = labs.stream()
+                .flatMap(it -> it.descriptor().endpoints().stream())
+                .toList();
+        var own = labs.stream()
+                .map(LabRegistry.Entry::descriptor)
+                .filter(LabDescriptor::livesOnLoopback)
+                .flatMap(it -> it.endpoints().stream())
+                .filter(it -> Collections.frequency(all, it) == 1)
+                .toList();
         var serving = serving(own);
         var rows = new ArrayList<Row>();
         for (var lab : labs) {
             var urls = lab.descriptor().endpoints();
-            int healthy = countMainCluster(urls.stream().filter(serving::contains).toList());
+            int healthy =
+                    countMainCluster(urls.stream().filter(serving::contains).toList());
             rows.add(new Row(lab, own.containsAll(urls) ? Optional.of(healthy) : Optional.empty()));
         }
         return rows;
@@ -93,9 +95,7 @@ public final class LabsCommand implements Callable<Integer> {
     }
 
     private static TerminalTable table(List<Row> rows) {
-        var table =
-                new TerminalTable(
-                        "SEAT", "USER", "HEALTHY", "ENGINE", "DRIVER", "FIRST NODE", "FOLDER");
+        var table = new TerminalTable("SEAT", "USER", "HEALTHY", "ENGINE", "DRIVER", "FIRST NODE", "FOLDER");
         for (var row : rows) {
             var info = row.lab().descriptor();
             table.row(

@@ -25,7 +25,8 @@ import turtlelab.labctl.lab.LiveLab;
         footer = {"%nExamples:", "  labctl logs turtle1 --tail 50", "  labctl logs -f"})
 public final class LogsCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(
             names = {"-f", "--follow"},
@@ -39,10 +40,7 @@ public final class LogsCommand implements Callable<Integer> {
             description = "Begin with the last N lines (default: ${DEFAULT-VALUE}).")
     private int lines;
 
-    @Parameters(
-            arity = "0..*",
-            paramLabel = "NODE",
-            description = "The nodes to show (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes to show (default: all).")
     private List<String> names = List.of();
 
     @Override

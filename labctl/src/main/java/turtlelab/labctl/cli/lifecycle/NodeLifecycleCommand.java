@@ -19,8 +19,11 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
 
     private final String interruptHint;
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final TimeoutOption timeout = new TimeoutOption();
 
     @Parameters(
             arity = "0..*",

@@ -23,11 +23,10 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "restart",
         header = "Stop nodes gracefully, then start them again from their data.",
-        description =
-                "Returns when they are healthy; the timeout applies to stopping and starting"
-                    + " separately. Settings from --set persist, for all nodes or for the named"
-                    + " ones. With --binary or a version in --engine it is a rolling upgrade: one"
-                    + " node at a time, the leader last.",
+        description = "Returns when they are healthy; the timeout applies to stopping and starting"
+                + " separately. Settings from --set persist, for all nodes or for the named"
+                + " ones. With --binary or a version in --engine it is a rolling upgrade: one"
+                + " node at a time, the leader last.",
         footer = {
             "%nExamples:",
             "  labctl restart",
@@ -37,12 +36,13 @@ import turtlelab.labctl.render.ProgressReporter;
         })
 public final class RestartCommand extends NodeLifecycleCommand {
 
-    @Mixin private final SetOptions set = new SetOptions();
-    @Mixin private final BinaryOption binary = new BinaryOption();
+    @Mixin
+    private final SetOptions set = new SetOptions();
 
-    @Option(
-            names = "--force",
-            description = "Change to a version that etcd cannot run in this cluster.")
+    @Mixin
+    private final BinaryOption binary = new BinaryOption();
+
+    @Option(names = "--force", description = "Change to a version that etcd cannot run in this cluster.")
     private boolean force;
 
     public RestartCommand() {
@@ -55,8 +55,7 @@ public final class RestartCommand extends NodeLifecycleCommand {
     }
 
     @Override
-    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
-            throws InterruptedException {
+    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
         new LabPreflight(lab).checkIdle(nodes); // never stop a node that could not start again
         var wanted = binary.applyTo(set.withSettings(lab.lab(), nodes), nodes, session());
         check(lab.withLab(wanted).engine(), nodes, progress);
@@ -79,20 +78,16 @@ public final class RestartCommand extends NodeLifecycleCommand {
         engine.checkSettings(nodes);
         var obstacle = engine.upgradeObstacle(nodes);
         if (obstacle.isPresent() && !force) {
-            throw LabException.refused(
-                    obstacle.get() + ". Nothing was stopped; --force tries it anyway");
+            throw LabException.refused(obstacle.get() + ". Nothing was stopped; --force tries it anyway");
         }
         obstacle.ifPresent(it -> progress.note("warning: " + it));
     }
 
     /** Nodes that are down come first, so that the quorum holds. */
-    private static List<List<NodeSpec>> oneByOne(LiveLab lab, List<NodeSpec> nodes)
-            throws InterruptedException {
+    private static List<List<NodeSpec>> oneByOne(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
         return new ClusterProbe(lab)
                 .probe(nodes).reports().stream()
-                        .sorted(
-                                Comparator.comparing(NodeReport::isActive)
-                                        .thenComparing(NodeReport::isLeader))
+                        .sorted(Comparator.comparing(NodeReport::isActive).thenComparing(NodeReport::isLeader))
                         .map(it -> List.of(it.node()))
                         .toList();
     }

@@ -26,18 +26,14 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
         name = "status",
         header = "Show each node: role, term, indexes, health, process.",
         description = "Exits with 0 when all members are healthy and in one cluster, else with 5.",
-        footer = {
-            "%nExamples:",
-            "  labctl status",
-            "  labctl status --watch",
-            "  labctl status --json"
-        })
+        footer = {"%nExamples:", "  labctl status", "  labctl status --watch", "  labctl status --json"})
 public final class StatusCommand implements Callable<Integer> {
 
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final String CLEAR = "\033[H\033[2J";
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -45,10 +41,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--watch", description = "Refresh every second, until Ctrl-C.")
     private boolean watch;
 
-    @Parameters(
-            arity = "0..*",
-            paramLabel = "NODE",
-            description = "The nodes to show (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes to show (default: all).")
     private List<String> names = List.of();
 
     @Override
@@ -82,11 +75,9 @@ public final class StatusCommand implements Callable<Integer> {
         FaultPrinter.lines(lab).forEach(out::println);
         var clockSpeed = lab.faultDaemon().pace();
         if (clockSpeed != ClockSpeed.FULL) {
-            out.println(
-                    SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
+            out.println(SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
         }
-        if (!new IncidentStore(lab.folder())
-                .isOpenInThisLab()) { // in an incident the learner finds the fix
+        if (!new IncidentStore(lab.folder()).isOpenInThisLab()) { // in an incident the learner finds the fix
             StatusPrinter.fixes(status).forEach(out::println);
             out.print(StatusPrinter.noSpaceAdvice(status));
         }

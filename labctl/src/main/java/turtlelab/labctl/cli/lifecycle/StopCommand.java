@@ -21,8 +21,7 @@ public final class StopCommand extends NodeLifecycleCommand {
     }
 
     @Override
-    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
-            throws InterruptedException {
+    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
         new LabProvider(lab, progress, limit).stop(nodes);
     }
 }

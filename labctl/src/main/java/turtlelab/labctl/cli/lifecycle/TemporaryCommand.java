@@ -24,17 +24,23 @@ import turtlelab.labctl.provider.LabProvider;
 @Command(
         name = "temporary",
         header = "Run a lab on free addresses until standard input is closed.",
-        description =
-                "For test fixtures in any language. Once the cluster is healthy, it prints lines of"
-                    + " NAME=VALUE and an empty line. `--lab $LAB_DIR` points other commands at the"
-                    + " lab. It is removed however this command ends.",
+        description = "For test fixtures in any language. Once the cluster is healthy, it prints lines of"
+                + " NAME=VALUE and an empty line. `--lab $LAB_DIR` points other commands at the"
+                + " lab. It is removed however this command ends.",
         footer = {"%nExamples:", "  labctl temporary", "  labctl temporary 5 --tls --json"})
 public final class TemporaryCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final TemporaryLabOptions temporary = new TemporaryLabOptions();
-    @Mixin private final NodeCountOption count = new NodeCountOption();
-    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final TemporaryLabOptions temporary = new TemporaryLabOptions();
+
+    @Mixin
+    private final NodeCountOption count = new NodeCountOption();
+
+    @Mixin
+    private final TimeoutOption timeout = new TimeoutOption();
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
     private String nodes = "";
@@ -42,9 +48,8 @@ public final class TemporaryCommand implements Callable<Integer> {
     @Option(
             names = "--client",
             paramLabel = "NAME",
-            description =
-                    "Also print LAB_CLIENT_NAME, the own endpoints of a client that faults can"
-                            + " name. May be repeated.")
+            description = "Also print LAB_CLIENT_NAME, the own endpoints of a client that faults can"
+                    + " name. May be repeated.")
     private List<String> clients = List.of();
 
     @Option(names = "--json", description = "Print the variables as one line of JSON.")
@@ -57,8 +62,7 @@ public final class TemporaryCommand implements Callable<Integer> {
         try (var progress = options.session().terminal().progress(streams);
                 var _ = TemporaryLab.closedAtCtrlC(progress);
                 var lab = TemporaryLab.open(template)) {
-            new LabProvider(lab.live(), progress, timeout.limit(lab.live()))
-                    .create(temporary.relay());
+            new LabProvider(lab.live(), progress, timeout.limit(lab.live())).create(temporary.relay());
             var variables = ClientVariables.of(lab.live());
             for (var client : clients) {
                 variables.put(

@@ -17,8 +17,11 @@ import turtlelab.labctl.lab.RelayMode;
 /** The options that, with {@code lab.yaml}, describe a temporary lab. */
 public final class TemporaryLabOptions {
 
-    @Mixin private final SetOptions set = new SetOptions();
-    @Mixin private final BinaryOption binary = new BinaryOption();
+    @Mixin
+    private final SetOptions set = new SetOptions();
+
+    @Mixin
+    private final BinaryOption binary = new BinaryOption();
 
     @Option(names = "--tls", description = "Require mutual TLS on all ports.")
     private boolean tls;
@@ -26,9 +29,7 @@ public final class TemporaryLabOptions {
     @Option(
             names = "--relay",
             paramLabel = "TRAFFIC",
-            description =
-                    "The traffic to route through the lab's relay: ${COMPLETION-CANDIDATES}"
-                            + " (default: all).")
+            description = "The traffic to route through the lab's relay: ${COMPLETION-CANDIDATES}" + " (default: all).")
     private @Nullable RelayMode relay;
 
     public RelayMode relay() {

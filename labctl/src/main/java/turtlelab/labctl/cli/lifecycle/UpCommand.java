@@ -35,11 +35,10 @@ import turtlelab.labctl.provider.LabProvider;
 @Command(
         name = "up",
         header = "Create, provision and start the lab, and wait until it is healthy.",
-        description =
-                "Creates what is missing and starts what is not running, so it is safe to repeat"
-                        + " and also heals a lab in which nodes were killed or stopped. No daemon"
-                        + " starts before all nodes are provisioned. Fails with the reason when the"
-                        + " cluster is not healthy in time.",
+        description = "Creates what is missing and starts what is not running, so it is safe to repeat"
+                + " and also heals a lab in which nodes were killed or stopped. No daemon"
+                + " starts before all nodes are provisioned. Fails with the reason when the"
+                + " cluster is not healthy in time.",
         footer = {
             "%nExamples:",
             "  labctl up                          three nodes running turtled",
@@ -53,11 +52,20 @@ public final class UpCommand implements Callable<Integer> {
     private static final String INTERRUPT_HINT =
             "Progress is recorded: `labctl up` continues, `labctl down` removes the lab.";
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final NodeCountOption count = new NodeCountOption();
-    @Mixin private final SetOptions set = new SetOptions();
-    @Mixin private final BinaryOption binary = new BinaryOption();
-    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final NodeCountOption count = new NodeCountOption();
+
+    @Mixin
+    private final SetOptions set = new SetOptions();
+
+    @Mixin
+    private final BinaryOption binary = new BinaryOption();
+
+    @Mixin
+    private final TimeoutOption timeout = new TimeoutOption();
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
     private String nodes = "";
@@ -65,32 +73,28 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--relay",
             paramLabel = "TRAFFIC",
-            description =
-                    "The traffic to route through the lab's relay, which network faults need:"
-                            + " ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's"
-                            + " next start.")
+            description = "The traffic to route through the lab's relay, which network faults need:"
+                    + " ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's"
+                    + " next start.")
     private @Nullable RelayMode relay;
 
     @Option(
             names = "--tls",
-            description =
-                    "Create certificates, and require mutual TLS on all ports: see `labctl certs`.")
+            description = "Create certificates, and require mutual TLS on all ports: see `labctl certs`.")
     private boolean tls;
 
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description =
-                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.7,"
-                            + " or of a stopped etcd's member/snap/db.")
+            description = "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.7,"
+                    + " or of a stopped etcd's member/snap/db.")
     private @Nullable Path from;
 
     @Option(
             names = "--bump-revision",
             paramLabel = "N",
-            description =
-                    "With --from: begin N revisions later and mark them compacted, so that watchers"
-                            + " such as Kubernetes drop their caches.")
+            description = "With --from: begin N revisions later and mark them compacted, so that watchers"
+                    + " such as Kubernetes drop their caches.")
     private long bump;
 
     @Option(names = "--json", description = "Print the nodes as JSON.")
@@ -105,10 +109,7 @@ public final class UpCommand implements Callable<Integer> {
             CertificateIssuer.warmUp();
         }
         binary.resolve(options);
-        var lab =
-                binary.toCreate(
-                        set.toCreate(secured(options.toCreate(count.or(nodes)))),
-                        options.session());
+        var lab = binary.toCreate(set.toCreate(secured(options.toCreate(count.or(nodes)))), options.session());
         var session = options.session();
         new ToolOffer(session).requireEtcd(lab.lab());
         try (var progress = session.progress(INTERRUPT_HINT)) {
@@ -117,19 +118,15 @@ public final class UpCommand implements Callable<Integer> {
             new FaultStore(lab.faultDaemon())
                     .effective().faults().stream()
                             .filter(it -> !it.hidden())
-                            .forEach(
-                                    it ->
-                                            progress.note(
-                                                    FaultPrinter.line(it, FaultStore.now())
-                                                            + ": see `labctl fault heal`"));
+                            .forEach(it -> progress.note(
+                                    FaultPrinter.line(it, FaultStore.now()) + ": see `labctl fault heal`"));
             if (from != null) {
                 new RestoreAction(lab, progress).from(session.folder().resolve(from), bump);
             }
             new LabProvider(lab, progress, timeout.limit(lab))
-                    .create(
-                            Optional.ofNullable(relay)
-                                    .or(lab.faultDaemon()::relayMode)
-                                    .orElse(RelayMode.PEERS));
+                    .create(Optional.ofNullable(relay)
+                            .or(lab.faultDaemon()::relayMode)
+                            .orElse(RelayMode.PEERS));
         }
         var status = new ClusterProbe(lab).settle(timeout.limit(lab));
 
@@ -164,16 +161,13 @@ public final class UpCommand implements Callable<Integer> {
             return "etcdctl --endpoints %s endpoint health".formatted(lab.endpoints());
         }
         return lab.lab().tls()
-                ? String.join("\n  ", ClientVariables.exports(lab, CertSubject.ROOT))
-                        + "\n  etcdctl endpoint health"
-                : "ETCDCTL_API=2 etcdctl --endpoints %s cluster-health"
-                        .formatted(lab.endpoint(first));
+                ? String.join("\n  ", ClientVariables.exports(lab, CertSubject.ROOT)) + "\n  etcdctl endpoint health"
+                : "ETCDCTL_API=2 etcdctl --endpoints %s cluster-health".formatted(lab.endpoint(first));
     }
 
     private static LabException leaderless() {
         return LabException.unhealthy(
-                "all nodes are running, but there is no leader: try `labctl status`, `labctl"
-                        + " doctor`");
+                "all nodes are running, but there is no leader: try `labctl status`, `labctl" + " doctor`");
     }
 
     private static String welcome(LiveLab lab, LabStatus status) {
@@ -191,21 +185,19 @@ public final class UpCommand implements Callable<Integer> {
           labctl status
           labctl kill leader      (then look again; `labctl up` heals it)
           labctl down             (removes everything)
-        """
-                .formatted(
-                        noSpace.isEmpty() ? "The cluster is healthy" : "The cluster runs",
-                        String.join(", ", members),
-                        members.size() == 1 ? "runs" : "run",
-                        lab.lab().engine(),
-                        leader,
-                        lab.endpoints(),
-                        StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
-                        noSpace,
-                        lab.lab().tls()
-                                ? "All ports require a certificate of this lab: see `labctl certs"
-                                        + " show`."
-                                : "Plain HTTP, no passwords: an insecure lab, on purpose.",
-                        lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),
-                        firstCommand(lab));
+        """.formatted(
+                noSpace.isEmpty() ? "The cluster is healthy" : "The cluster runs",
+                String.join(", ", members),
+                members.size() == 1 ? "runs" : "run",
+                lab.lab().engine(),
+                leader,
+                lab.endpoints(),
+                StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
+                noSpace,
+                lab.lab().tls()
+                        ? "All ports require a certificate of this lab: see `labctl certs" + " show`."
+                        : "Plain HTTP, no passwords: an insecure lab, on purpose.",
+                lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),
+                firstCommand(lab));
     }
 }

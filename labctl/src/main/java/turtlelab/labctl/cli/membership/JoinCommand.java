@@ -41,8 +41,8 @@ import turtlelab.labctl.join.JoinSettings;
         header = "Prepare a cluster for a node, and print the node's start settings.",
         description = {
             "Decides whether to bootstrap, join or rejoin the cluster; adds a new node as a member"
-                + " according to the strategy, without risking the quorum; and prints settings for"
-                + " turtled or etcd. Starts nothing. On failure nothing is printed to stdout.",
+                    + " according to the strategy, without risking the quorum; and prints settings for"
+                    + " turtled or etcd. Starts nothing. On failure nothing is printed to stdout.",
             "%nExit codes: 0 ok, 1 usage, 2 the guard refused, 3 the cluster is full, 4 cluster or"
                     + " service down, 6 another node is joining: try again."
         },
@@ -58,8 +58,11 @@ public final class JoinCommand implements Callable<Integer> {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_MEMBERS = 999;
 
-    @Mixin private final SessionMixin run = new SessionMixin();
-    @Mixin private final JoinOptions flags = new JoinOptions();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
+
+    @Mixin
+    private final JoinOptions flags = new JoinOptions();
 
     @Option(
             names = "-o",
@@ -75,9 +78,7 @@ public final class JoinCommand implements Callable<Integer> {
             names = "--dead-after",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description =
-                    "Treat a member as dead when unreachable for this long (default:"
-                            + " ${DEFAULT-VALUE}).")
+            description = "Treat a member as dead when unreachable for this long (default:" + " ${DEFAULT-VALUE}).")
     private String deadAfter = "30s";
 
     @Option(
@@ -91,17 +92,14 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Change nothing; print what would be done.")
     private boolean dryRun;
 
-    @Option(
-            names = "--explain",
-            description = "Print every probe, decision and quorum calculation to stderr.")
+    @Option(names = "--explain", description = "Print every probe, decision and quorum calculation to stderr.")
     private boolean explain;
 
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
-            description =
-                    "After printing, wait until the node has started and caught up, and promote it"
-                            + " to voting member.")
+            description = "After printing, wait until the node has started and caught up, and promote it"
+                    + " to voting member.")
     private Optional<String> wait = Optional.empty();
 
     @Override
@@ -128,10 +126,9 @@ public final class JoinCommand implements Callable<Integer> {
         if (wait.isPresent() && result instanceof JoinResult.Join joined && !dryRun) {
             promote(joined, request, OptionValues.duration("--wait", wait.get()));
         } else if (result instanceof JoinResult.Join joined && joined.learner() && !dryRun) {
-            run.printErr(
-                    ("%s joins as a learner: once it runs, `etcdctl member promote"
-                                    + " %x` makes it a voter. With --no-learner it votes at once.")
-                            .formatted(name, joined.id()));
+            run.printErr(("%s joins as a learner: once it runs, `etcdctl member promote"
+                            + " %x` makes it a voter. With --no-learner it votes at once.")
+                    .formatted(name, joined.id()));
         }
         return ExitCodes.OK;
     }
@@ -139,28 +136,21 @@ public final class JoinCommand implements Callable<Integer> {
     /** Validates the options in the same order as elastic-etcd. */
     private JoinOutputFormat check(String name, Map<String, String> environment) {
         require(!name.isEmpty(), "name must be set: give --name");
-        require(
-                peerUrls(environment).length > 0,
-                "initial-advertise-peer-urls must consist at least of one url");
+        require(peerUrls(environment).length > 0, "initial-advertise-peer-urls must consist at least of one url");
         var url = JoinOptions.value(flags.discovery, "DISCOVERY", "", environment);
         if (flags.domain == null && flags.seeds.isEmpty()) {
             parsed(url);
         }
-        require(
-                flags.methodCount() <= 1,
-                "--discovery, --discovery-srv, --seeds: give one of them");
+        require(flags.methodCount() <= 1, "--discovery, --discovery-srv, --seeds: give one of them");
         var output =
-                JoinOutputFormat.parse(form)
-                        .orElseThrow(() -> OptionValues.invalid(JoinOutputFormat.invalid(form)));
+                JoinOutputFormat.parse(form).orElseThrow(() -> OptionValues.invalid(JoinOutputFormat.invalid(form)));
         strategy(environment);
         require(!name.matches(".*[\\s,=\"].*"), "invalid name \"" + name + "\"");
         return output;
     }
 
     private static DiscoveryUrl parsed(String url) {
-        require(
-                !url.isBlank(),
-                "discovery-url must be set: give --discovery, --discovery-srv or --seeds");
+        require(!url.isBlank(), "discovery-url must be set: give --discovery, --discovery-srv or --seeds");
         try {
             return DiscoveryUrl.parse(url);
         } catch (IllegalArgumentException e) {
@@ -170,17 +160,12 @@ public final class JoinCommand implements Callable<Integer> {
 
     private JoinStrategy strategy(Map<String, String> environment) {
         var text = JoinOptions.value(flags.strategy, "JOIN_STRATEGY", "replace", environment);
-        return JoinStrategy.parse(text)
-                .orElseThrow(() -> OptionValues.invalid(JoinStrategy.invalid(text)));
+        return JoinStrategy.parse(text).orElseThrow(() -> OptionValues.invalid(JoinStrategy.invalid(text)));
     }
 
     private String[] peerUrls(Map<String, String> environment) {
         var text =
-                JoinOptions.value(
-                        flags.peerUrls,
-                        "INITIAL_ADVERTISE_PEER_URLS",
-                        "http://localhost:2380",
-                        environment);
+                JoinOptions.value(flags.peerUrls, "INITIAL_ADVERTISE_PEER_URLS", "http://localhost:2380", environment);
         return text.isBlank() ? new String[0] : text.split(",");
     }
 
@@ -191,31 +176,22 @@ public final class JoinCommand implements Callable<Integer> {
         require(size >= -1 && size <= MAX_MEMBERS, "--cluster-size: use -1 to " + MAX_MEMBERS);
         require(port > 0 && port <= 65_535, "--client-port: use 1 to 65535");
         return new JoinRequest(
-                new JoinRequest.LocalNode(
-                        name, Arrays.asList(peerUrls(environment)), data.isFresh(), data.member()),
+                new JoinRequest.LocalNode(name, Arrays.asList(peerUrls(environment)), data.isFresh(), data.member()),
                 new JoinRequest.Options(strategy(environment), learner, dryRun),
-                new JoinRequest.Limits(
-                        size,
-                        port,
-                        OptionValues.duration("--dead-after", deadAfter),
-                        PROBE_TIMEOUT),
+                new JoinRequest.Limits(size, port, OptionValues.duration("--dead-after", deadAfter), PROBE_TIMEOUT),
                 credentials(environment));
     }
 
     /** The joining node's own variables override the certificate for the peer ports. */
     private ClientCredentials credentials(Map<String, String> environment) {
-        var client =
-                EndpointsOption.credentialsFor(
-                        flags.seeds, () -> LabOptions.findIn(run.session()), environment);
-        var peer =
-                new TlsFiles(
-                        environment.getOrDefault("ETCD_PEER_CERT_FILE", ""),
-                        environment.getOrDefault("ETCD_PEER_KEY_FILE", ""),
-                        environment.getOrDefault("ETCD_PEER_TRUSTED_CA_FILE", ""));
+        var client = EndpointsOption.credentialsFor(flags.seeds, () -> LabOptions.findIn(run.session()), environment);
+        var peer = new TlsFiles(
+                environment.getOrDefault("ETCD_PEER_CERT_FILE", ""),
+                environment.getOrDefault("ETCD_PEER_KEY_FILE", ""),
+                environment.getOrDefault("ETCD_PEER_TRUSTED_CA_FILE", ""));
         return peer.equals(TlsFiles.NONE)
                 ? client
-                : new ClientCredentials(
-                        client.tls(), peer.read(), client.prefersTls(), client.login());
+                : new ClientCredentials(client.tls(), peer.read(), client.prefersTls(), client.login());
     }
 
     private static int number(
@@ -233,7 +209,8 @@ public final class JoinCommand implements Callable<Integer> {
 
     private MemberSource source(Map<String, String> environment) {
         if (!flags.seeds.isEmpty()) {
-            return MemberSources.seeds(flags.seeds.stream().map(OptionValues::url).toList());
+            return MemberSources.seeds(
+                    flags.seeds.stream().map(OptionValues::url).toList());
         }
         if (flags.domain != null) {
             return MemberSources.dns(dns(), flags.domain, flags.suffix);
@@ -272,7 +249,7 @@ public final class JoinCommand implements Callable<Integer> {
                 settings.put("initial-advertise-peer-urls", String.join(",", urls));
             }
             case JoinResult.Refused(var kind, var reason) ->
-                    throw new LabException(kind(kind), "cluster join failed: " + reason);
+                throw new LabException(kind(kind), "cluster join failed: " + reason);
         }
         return settings;
     }
@@ -287,15 +264,11 @@ public final class JoinCommand implements Callable<Integer> {
         };
     }
 
-    private void promote(JoinResult.Join joined, JoinRequest request, Duration limit)
-            throws InterruptedException {
-        var why =
-                LearnerPromotion.of(joined, request.client(), Clock.SYSTEM)
-                        .await(joined.id(), limit);
+    private void promote(JoinResult.Join joined, JoinRequest request, Duration limit) throws InterruptedException {
+        var why = LearnerPromotion.of(joined, request.client(), Clock.SYSTEM).await(joined.id(), limit);
         if (why.isPresent()) {
             throw LabException.unavailable(
-                    "%x was not promoted after %d s: %s"
-                            .formatted(joined.id(), limit.toSeconds(), why.get()));
+                    "%x was not promoted after %d s: %s".formatted(joined.id(), limit.toSeconds(), why.get()));
         }
         run.printErr("%x promoted to voting member".formatted(joined.id()));
     }

@@ -11,13 +11,15 @@ final class JoinOptions {
             names = {"--discovery", "-discovery"},
             paramLabel = "URL",
             description = "Discovery service's token [ELASTIC_ETCD_DISCOVERY].")
-    @Nullable String discovery;
+    @Nullable
+    String discovery;
 
     @Option(
             names = {"--discovery-srv", "-discovery-srv"},
             paramLabel = "DOMAIN",
             description = "Domain whose SRV records list the members.")
-    @Nullable String domain;
+    @Nullable
+    String domain;
 
     @Option(
             names = {"--discovery-srv-name", "-discovery-srv-name"},
@@ -29,7 +31,8 @@ final class JoinOptions {
             names = "--dns-server",
             paramLabel = "HOST:PORT",
             description = "Use this name server instead of the machine's.")
-    @Nullable String dnsServer;
+    @Nullable
+    String dnsServer;
 
     @Option(
             names = {"--seeds", "-seeds"},
@@ -42,47 +45,47 @@ final class JoinOptions {
             names = {"--name", "-name"},
             paramLabel = "NAME",
             description = "The node's name [ELASTIC_ETCD_NAME].")
-    @Nullable String name;
+    @Nullable
+    String name;
 
     @Option(
             names = {"--initial-advertise-peer-urls", "-initial-advertise-peer-urls"},
             paramLabel = "URLS",
-            description =
-                    "Its peer URLs (http://localhost:2380)"
-                            + " [ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS].")
-    @Nullable String peerUrls;
+            description = "Its peer URLs (http://localhost:2380)" + " [ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS].")
+    @Nullable
+    String peerUrls;
 
     @Option(
             names = {"--data-dir", "-data-dir"},
             paramLabel = "DIR",
             description = "Its data dir (NAME.etcd) [ELASTIC_ETCD_DATA_DIR].")
-    @Nullable String dataDir;
+    @Nullable
+    String dataDir;
 
     @Option(
             names = {"--join-strategy", "-join-strategy"},
             paramLabel = "STRATEGY",
-            description =
-                    "prepare: use a member entry added beforehand; add: add a member unless the"
-                        + " cluster is full; replace: replace this node's old member, or one dead"
-                        + " member of a full cluster; prune: remove all dead members first"
-                        + " (replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
-    @Nullable String strategy;
+            description = "prepare: use a member entry added beforehand; add: add a member unless the"
+                    + " cluster is full; replace: replace this node's old member, or one dead"
+                    + " member of a full cluster; prune: remove all dead members first"
+                    + " (replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
+    @Nullable
+    String strategy;
 
     @Option(
             names = {"--cluster-size", "-cluster-size"},
             paramLabel = "N",
             description =
-                    "Maximum members; -1: from the discovery URL; 0: unlimited (-1)"
-                            + " [ELASTIC_ETCD_CLUSTER_SIZE].")
-    @Nullable String clusterSize;
+                    "Maximum members; -1: from the discovery URL; 0: unlimited (-1)" + " [ELASTIC_ETCD_CLUSTER_SIZE].")
+    @Nullable
+    String clusterSize;
 
     @Option(
             names = {"--client-port", "-client-port"},
             paramLabel = "PORT",
-            description =
-                    "Client port of members that publish none (2379)"
-                            + " [ELASTIC_ETCD_CLIENT_PORT].")
-    @Nullable String clientPort;
+            description = "Client port of members that publish none (2379)" + " [ELASTIC_ETCD_CLIENT_PORT].")
+    @Nullable
+    String clientPort;
 
     @Option(
             names = {"-v", "--v"},
@@ -114,11 +117,7 @@ final class JoinOptions {
     }
 
     /** The flag, else its variable, else the default. */
-    static String value(
-            @Nullable String flag,
-            String variable,
-            String fallback,
-            Map<String, String> environment) {
+    static String value(@Nullable String flag, String variable, String fallback, Map<String, String> environment) {
         return flag != null ? flag : environment.getOrDefault("ELASTIC_ETCD_" + variable, fallback);
     }
 }

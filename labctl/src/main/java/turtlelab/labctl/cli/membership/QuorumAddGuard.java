@@ -23,12 +23,10 @@ public record QuorumAddGuard(Supplier<Optional<ClientConfig>> lab) implements Me
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
-    public Decision beforeAdding(List<String> endpoints, boolean learner)
-            throws InterruptedException {
-        var config =
-                lab.get()
-                        .map(it -> it.at(endpoints).withTimeout(PROBE_TIMEOUT))
-                        .orElse(ClientConfig.of(endpoints, PROBE_TIMEOUT));
+    public Decision beforeAdding(List<String> endpoints, boolean learner) throws InterruptedException {
+        var config = lab.get()
+                .map(it -> it.at(endpoints).withTimeout(PROBE_TIMEOUT))
+                .orElse(ClientConfig.of(endpoints, PROBE_TIMEOUT));
         try {
             var cluster = new GatewayCluster(config);
             var status = MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, config));
@@ -36,9 +34,7 @@ public record QuorumAddGuard(Supplier<Optional<ClientConfig>> lab) implements Me
         } catch (GatewayException e) {
             return new Decision(
                     Optional.empty(),
-                    Optional.of(
-                            "warning: the quorum guard cannot inspect the cluster: "
-                                    + e.getMessage()));
+                    Optional.of("warning: the quorum guard cannot inspect the cluster: " + e.getMessage()));
         } catch (IOException _) {
             return new Decision(Optional.empty(), Optional.empty());
         }
@@ -47,13 +43,12 @@ public record QuorumAddGuard(Supplier<Optional<ClientConfig>> lab) implements Me
     private static Decision toResult(QuorumVerdict verdict) {
         return switch (verdict) {
             case QuorumVerdict.Allowed(var _, var warning) ->
-                    new Decision(Optional.empty(), warning.map(it -> "warning: " + it));
+                new Decision(Optional.empty(), warning.map(it -> "warning: " + it));
             case QuorumVerdict.Refused(var arithmetic, var fix) ->
-                    new Decision(
-                            Optional.of(
-                                    "the quorum guard refuses. %s Instead: %s; or add %s"
-                                            .formatted(arithmetic, fix, FORCE)),
-                            Optional.empty());
+                new Decision(
+                        Optional.of("the quorum guard refuses. %s Instead: %s; or add %s"
+                                .formatted(arithmetic, fix, FORCE)),
+                        Optional.empty());
         };
     }
 }

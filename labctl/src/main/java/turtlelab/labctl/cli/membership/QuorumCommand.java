@@ -15,10 +15,9 @@ import turtlelab.labctl.quorum.QuorumCalculation;
 @Command(
         name = "quorum",
         header = "Calculate how many members may fail, and which change is safe.",
-        description =
-                "Evaluates the steps in this order: remove dead members, remove live ones, add. An"
-                        + " added member counts toward the quorum at once, even if it never starts."
-                        + " Exits with 2 when a step is not safe.",
+        description = "Evaluates the steps in this order: remove dead members, remove live ones, add. An"
+                + " added member counts toward the quorum at once, even if it never starts."
+                + " Exits with 2 when a step is not safe.",
         footer = {
             "%nExamples:",
             "  labctl quorum --members 3",
@@ -27,7 +26,8 @@ import turtlelab.labctl.quorum.QuorumCalculation;
         })
 public final class QuorumCommand implements Callable<Integer> {
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--members", required = true, paramLabel = "N", description = "Voters.")
     private int members;
@@ -54,13 +54,9 @@ public final class QuorumCommand implements Callable<Integer> {
     public Integer call() {
         check(members >= 1 && members <= 99, "--members: use 1 to 99");
         check(down >= 0 && down <= members, "--down: use 0 to " + members);
-        check(
-                removeDead >= 0 && remove >= 0 && add >= 0 && add <= 99,
-                "--remove-dead, --remove, --add: use 0 to 99");
-        var result =
-                QuorumCalculation.of(
-                        Voters.of(members, down),
-                        new QuorumCalculation.Plan(removeDead, remove, add, learner));
+        check(removeDead >= 0 && remove >= 0 && add >= 0 && add <= 99, "--remove-dead, --remove, --add: use 0 to 99");
+        var result = QuorumCalculation.of(
+                Voters.of(members, down), new QuorumCalculation.Plan(removeDead, remove, add, learner));
         var out = options.session().streams().out();
         if (json) {
             out.println(Json.write(result));

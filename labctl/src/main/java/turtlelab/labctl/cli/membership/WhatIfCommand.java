@@ -29,9 +29,8 @@ import turtlelab.labctl.quorum.QuorumWhatIf;
 @Command(
         name = "what-if",
         header = "Show what an action would do to the live cluster (a dry run).",
-        description =
-                "Probes every member and consults the quorum guard. Exits with 2 when the cluster"
-                        + " would lose its quorum.",
+        description = "Probes every member and consults the quorum guard. Exits with 2 when the cluster"
+                + " would lose its quorum.",
         footer = {
             "%nExamples:",
             "  labctl what-if kill turtle2",
@@ -52,7 +51,8 @@ public final class WhatIfCommand implements Callable<Integer> {
         add
     }
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}.")
     private Action action = Action.kill;
@@ -73,10 +73,8 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
-        if (names.isEmpty() != (action == Action.add)
-                || (action == Action.remove && names.size() != 1)) {
-            throw OptionValues.invalid(
-                    "name the nodes: `labctl what-if kill turtle2`, one for remove, none for add");
+        if (names.isEmpty() != (action == Action.add) || (action == Action.remove && names.size() != 1)) {
+            throw OptionValues.invalid("name the nodes: `labctl what-if kill turtle2`, one for remove, none for add");
         }
         var verdict = verdict(new QuorumWhatIf(clusterStatus(lab)), members(lab));
         var what = "%s %s".formatted(action, action == Action.add ? "a member" : named());
@@ -94,14 +92,12 @@ public final class WhatIfCommand implements Callable<Integer> {
     }
 
     /** The JSON output; fields that do not apply are empty. */
-    private record ResultJson(
-            String what, boolean allowed, String sums, String warning, String cure) {
+    private record ResultJson(String what, boolean allowed, String sums, String warning, String cure) {
         static ResultJson of(String what, QuorumVerdict verdict) {
             return switch (verdict) {
                 case QuorumVerdict.Allowed(var sums, var warning) ->
-                        new ResultJson(what, true, sums, warning.orElse(""), "");
-                case QuorumVerdict.Refused(var sums, var fix) ->
-                        new ResultJson(what, false, sums, "", fix);
+                    new ResultJson(what, true, sums, warning.orElse(""), "");
+                case QuorumVerdict.Refused(var sums, var fix) -> new ResultJson(what, false, sums, "", fix);
             };
         }
     }

@@ -15,7 +15,8 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** The base class of the room commands: finds their folder, and maps rejections to errors. */
 abstract class BaseRoomCommand implements Callable<Integer> {
-    @Mixin final LabOptions options = new LabOptions();
+    @Mixin
+    final LabOptions options = new LabOptions();
 
     abstract void run() throws InterruptedException;
 
@@ -25,8 +26,7 @@ abstract class BaseRoomCommand implements Callable<Integer> {
             run();
             return ExitCodes.OK;
         } catch (WebException webException) {
-            throw new LabException(
-                    kind(webException.status()), webException.reason(), webException);
+            throw new LabException(kind(webException.status()), webException.reason(), webException);
         }
     }
 
@@ -62,9 +62,8 @@ abstract class BaseRoomCommand implements Callable<Integer> {
     }
 
     final LabException closed() {
-        return LabException.unavailable(
-                "no room is open in %s: run `labctl room serve`, or go to its folder"
-                        .formatted(options.folder().path().getParent()));
+        return LabException.unavailable("no room is open in %s: run `labctl room serve`, or go to its folder"
+                .formatted(options.folder().path().getParent()));
     }
 
     /** Validates a single seat number; 0 would select all seats. */

@@ -39,17 +39,13 @@ final class HostingOptions {
     @Option(
             names = "--seats",
             paramLabel = "N",
-            description =
-                    "The most seats that this machine hosts (default: " + DEFAULT_SEATS + ").")
+            description = "The most seats that this machine hosts (default: " + DEFAULT_SEATS + ").")
     private @Nullable Integer seats;
 
     @Option(
             names = "--class-port",
             paramLabel = "N",
-            description =
-                    "The port of the participants' link (default: "
-                            + ClassServer.DEFAULT_PORT
-                            + ").")
+            description = "The port of the participants' link (default: " + ClassServer.DEFAULT_PORT + ").")
     private @Nullable Integer port;
 
     @Option(
@@ -70,14 +66,11 @@ final class HostingOptions {
     @Option(
             names = "--idle-after",
             paramLabel = "DURATION",
-            description =
-                    "Release the lab of a seat without an open page after this long (default:"
-                            + " 30m).")
+            description = "Release the lab of a seat without an open page after this long (default:" + " 30m).")
     private @Nullable String idleAfter;
 
     boolean isGiven() {
-        return Stream.of(seats, port, certificate, key, publicUrl, idleAfter)
-                .anyMatch(Objects::nonNull);
+        return Stream.of(seats, port, certificate, key, publicUrl, idleAfter).anyMatch(Objects::nonNull);
     }
 
     /** The seats and their server, which are closed together. */
@@ -91,33 +84,29 @@ final class HostingOptions {
     }
 
     /** Starts hosting for this room, and prints the link. */
-    HostedClass open(
-            LabOptions options, String listen, RoomAddress room, String code, Optional<Path> pack) {
+    HostedClass open(LabOptions options, String listen, RoomAddress room, String code, Optional<Path> pack) {
         var session = options.session();
         int most = Objects.requireNonNullElse(seats, DEFAULT_SEATS);
         int number = Objects.requireNonNullElse(port, ClassServer.DEFAULT_PORT);
         if (most < 1 || most > Seat.LAST || number < 0 || number > MAX_PORT) {
             throw OptionValues.invalid(
-                    "use 1 to %d --seats, and a --class-port up to %d"
-                            .formatted(Seat.LAST, MAX_PORT));
+                    "use 1 to %d --seats, and a --class-port up to %d".formatted(Seat.LAST, MAX_PORT));
         }
-        var idle =
-                OptionValues.duration("--idle-after", Objects.requireNonNullElse(idleAfter, "30m"));
+        var idle = OptionValues.duration("--idle-after", Objects.requireNonNullElse(idleAfter, "30m"));
         var tls = readTls(session.folder());
         var origin = origin();
         var where = new InetSocketAddress(listen, number);
         buildTurtled(session);
-        var host =
-                new SeatHost(
-                        options,
-                        new HostSettings(
-                                new RoomAgent(options.folder()).room().path().resolve("seats"),
-                                room,
-                                code,
-                                most,
-                                idle,
-                                pack,
-                                LessonLearner::new));
+        var host = new SeatHost(
+                options,
+                new HostSettings(
+                        new RoomAgent(options.folder()).room().path().resolve("seats"),
+                        room,
+                        code,
+                        most,
+                        idle,
+                        pack,
+                        LessonLearner::new));
         try {
             var server = new ClassServer(where, tls, origin, code, host);
             host.begin(server::seatLink);
@@ -148,16 +137,14 @@ final class HostingOptions {
             throw OptionValues.invalid("--cert and --key belong together: add the other");
         }
         try {
-            return Optional.of(
-                    new TlsFiles(
-                                    folder.resolve(certificate).toString(),
-                                    folder.resolve(key).toString(),
-                                    "")
-                            .read()
-                            .context());
+            return Optional.of(new TlsFiles(
+                            folder.resolve(certificate).toString(),
+                            folder.resolve(key).toString(),
+                            "")
+                    .read()
+                    .context());
         } catch (TlsFileException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, "--cert, --key: " + e.getMessage(), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, "--cert, --key: " + e.getMessage(), e);
         }
     }
 
@@ -166,15 +153,13 @@ final class HostingOptions {
         if (publicUrl == null) {
             return Optional.empty();
         }
-        var origin =
-                publicUrl
-                        .toLowerCase(Locale.ROOT)
-                        .replaceFirst("/$", "")
-                        .replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
+        var origin = publicUrl
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("/$", "")
+                .replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
         if (!origin.matches("https?://[a-z0-9.-]+(:[0-9]{1,5})?")) {
             throw OptionValues.invalid(
-                    "--public-url %s: write https://HOST or https://HOST:PORT, without a path"
-                            .formatted(publicUrl));
+                    "--public-url %s: write https://HOST or https://HOST:PORT, without a path".formatted(publicUrl));
         }
         return Optional.of(URI.create(origin));
     }
@@ -184,17 +169,12 @@ final class HostingOptions {
         var err = session.streams().err();
         out.println("Participants open: " + link);
         // Fixed colours, or the code would be inverted on a light terminal.
-        var colours =
-                session.terminal().colours() ? List.of("\033[97;40m", "\033[0m") : List.of("", "");
-        LinkQrCode.of(link)
-                .toLines()
-                .forEach(it -> err.println(colours.getFirst() + it + colours.getLast()));
+        var colours = session.terminal().colours() ? List.of("\033[97;40m", "\033[0m") : List.of("", "");
+        LinkQrCode.of(link).toLines().forEach(it -> err.println(colours.getFirst() + it + colours.getLast()));
         if (publicUrl == null && where.getAddress().isLoopbackAddress()) {
             err.println("Only this machine can open the link. For others use --listen ADDRESS.");
         } else if (!link.startsWith("https:")) {
-            err.println(
-                    "Traffic is not encrypted: anyone on this network can read it, and take over a"
-                            + " seat.");
+            err.println("Traffic is not encrypted: anyone on this network can read it, and take over a" + " seat.");
             err.println("For HTTPS use --cert and --key, or a reverse proxy with --public-url.");
         }
     }

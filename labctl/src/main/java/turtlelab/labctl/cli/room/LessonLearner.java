@@ -33,8 +33,7 @@ final class LessonLearner implements RoomLearner {
     public SeatMessage.At progress() {
         var version = LabctlVersion.get();
         // An incident that has replaced the lesson's lab ends the work on that lesson.
-        var progress =
-                store.progress().filter(_ -> !ProgressStore.isReplacedByIncident(options.folder()));
+        var progress = store.progress().filter(_ -> !ProgressStore.isReplacedByIncident(options.folder()));
         return progress.map(it -> progress(it, version))
                 .orElse(SeatMessage.At.nothing(version))
                 .with(details(progress));
@@ -48,7 +47,9 @@ final class LessonLearner implements RoomLearner {
     private SeatDetails details(Optional<LessonProgress> progress) {
         return new SeatDetails(
                 labSeat(),
-                progress.filter(it -> !it.met()).flatMap(_ -> store.failingCheck()).orElse(""),
+                progress.filter(it -> !it.met())
+                        .flatMap(_ -> store.failingCheck())
+                        .orElse(""),
                 progress.map(it -> it.here().chosen()).orElse(0),
                 store.finished(),
                 new IncidentSource(options.folder())
@@ -58,8 +59,7 @@ final class LessonLearner implements RoomLearner {
     private static SeatDetails.IncidentResult result(LabEvent.Incident it) {
         long ended = it.ended().orElse(Instant.now().toEpochMilli());
         int minutes = (int) Duration.ofMillis(ended - it.began()).toMinutes();
-        return new SeatDetails.IncidentResult(
-                it.began(), it.name(), it.state(), it.points(), minutes);
+        return new SeatDetails.IncidentResult(it.began(), it.name(), it.state(), it.points(), minutes);
     }
 
     private static SeatMessage.At progress(LessonProgress it, String version) {
@@ -78,9 +78,7 @@ final class LessonLearner implements RoomLearner {
     @Override
     public synchronized void show(String line) {
         var lines = new ArrayList<String>();
-        store.notice()
-                .ifPresent(
-                        it -> lines.addAll(List.of(it.split(ProgressStore.NOTICE_SEPARATOR, -1))));
+        store.notice().ifPresent(it -> lines.addAll(List.of(it.split(ProgressStore.NOTICE_SEPARATOR, -1))));
         lines.remove(line);
         lines.add(line);
         var latest = lines.subList(Math.max(0, lines.size() - MAX_NOTICES), lines.size());

@@ -19,13 +19,13 @@ final class LessonPlans {
     static Map<String, LessonOutline> plans(CliSession session) {
         var plans = new LinkedHashMap<String, LessonOutline>();
         try {
-            for (var rawLesson : BuiltInLessons.of(session.context().programLocator()).sources()) {
+            for (var rawLesson :
+                    BuiltInLessons.of(session.context().programLocator()).sources()) {
                 var lesson = rawLesson.parse();
                 plans.put(lesson.name(), outline(lesson));
             }
         } catch (InvalidLessonException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
         return plans;
     }

@@ -79,18 +79,12 @@ public final class RoomAgent {
         new IncidentSource(lab)
                 .current()
                 .filter(it -> it.ended().isEmpty())
-                .filter(
-                        _ ->
-                                store.notice()
-                                        .orElse("")
-                                        .matches("(?s).*`labctl incident start [^`]*`"))
+                .filter(_ -> store.notice().orElse("").matches("(?s).*`labctl incident start [^`]*`"))
                 .ifPresent(_ -> store.dropNotice());
     }
 
     private String reminder(RoomMembership membership) {
-        return seat().unreachableSince()
-                .map(SharingNotices::unreachable)
-                .orElse(SharingNotices.reminder(membership));
+        return seat().unreachableSince().map(SharingNotices::unreachable).orElse(SharingNotices.reminder(membership));
     }
 
     RoomFolder room() {

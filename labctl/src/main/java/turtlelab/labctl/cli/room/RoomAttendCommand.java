@@ -18,9 +18,7 @@ final class RoomAttendCommand extends BaseRoomCommand {
         var seat = agent().seat();
         var membership = seat.membership().orElseThrow(RoomHelpCommand::inNoRoom);
         var learner = new LessonLearner(options);
-        var end =
-                new SeatSession(seat, learner, time(), InstantSource.system())
-                        .run(membership, membership.client());
+        var end = new SeatSession(seat, learner, time(), InstantSource.system()).run(membership, membership.client());
         if (end.isPresent()) {
             learner.show("You share nothing any more: " + end.get() + ".");
             agent().removeSeat();

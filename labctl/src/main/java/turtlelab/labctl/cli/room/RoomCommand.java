@@ -14,9 +14,8 @@ import turtlelab.labctl.teach.lesson.ProgressStore;
 @Command(
         name = "room",
         header = "Let a teacher see who is at which lesson, and who is stuck.",
-        description =
-                "Without a subcommand it shows whether you are in a room, and what you share."
-                        + " Learners use join, help and leave; the teacher uses the others.",
+        description = "Without a subcommand it shows whether you are in a room, and what you share."
+                + " Learners use join, help and leave; the teacher uses the others.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             RoomJoinCommand.class,
@@ -59,25 +58,21 @@ public final class RoomCommand extends BaseRoomCommand {
             print("You are in no room, and share nothing. `labctl room join ADDRESS` joins one.");
         }
         if (!json) {
-            new ProgressStore(options.folder())
-                    .notice()
-                    .ifPresent(it -> print("\nYour teacher says:\n" + it));
+            new ProgressStore(options.folder()).notice().ifPresent(it -> print("\nYour teacher says:\n" + it));
         }
     }
 
-    private Map<String, Object> facts(
-            Optional<RoomMembership> membership, Optional<Instant> silentSince) {
+    private Map<String, Object> facts(Optional<RoomMembership> membership, Optional<Instant> silentSince) {
         var facts = new LinkedHashMap<String, Object>();
         facts.put("joined", membership.isPresent());
-        membership.ifPresent(
-                it -> {
-                    facts.put("address", it.address());
-                    facts.put("seat", it.ticket().seat());
-                    facts.put("name", it.name());
-                    facts.put("teacherMayReset", it.mayReset());
-                    facts.put("ends", it.ends().toString());
-                    facts.put("shares", it.shared(new LessonLearner(options).progress()));
-                });
+        membership.ifPresent(it -> {
+            facts.put("address", it.address());
+            facts.put("seat", it.ticket().seat());
+            facts.put("name", it.name());
+            facts.put("teacherMayReset", it.mayReset());
+            facts.put("ends", it.ends().toString());
+            facts.put("shares", it.shared(new LessonLearner(options).progress()));
+        });
         silentSince.ifPresent(it -> facts.put("silentSince", it.toString()));
         new ProgressStore(options.folder()).notice().ifPresent(it -> facts.put("notice", it));
         return facts;

@@ -12,8 +12,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "dismiss",
         header = "Dismiss one seat of your room, or all of them.",
-        description =
-                "They stop sharing, and their labs keep running. Their rows are kept for the CSV.",
+        description = "They stop sharing, and their labs keep running. Their rows are kept for the CSV.",
         footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
 final class RoomDismissCommand extends BaseRoomCommand {
     @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")
@@ -22,10 +21,7 @@ final class RoomDismissCommand extends BaseRoomCommand {
     @Option(names = "--all", description = "Everybody: the class is over.")
     private boolean all;
 
-    @Option(
-            names = "--reason",
-            paramLabel = "TEXT",
-            description = "The reason shown to the learners.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason shown to the learners.")
     private String reason = "";
 
     @Override
@@ -34,6 +30,7 @@ final class RoomDismissCommand extends BaseRoomCommand {
             throw OptionValues.invalid("name one seat, or pass --all");
         }
         int target = seat == null ? RoomRoster.EVERYBODY : oneSeat("seat", seat);
-        print("Dismissed " + seats(send(new TeacherCommand.Dismiss(target, reason)).seats()) + ".");
+        print("Dismissed "
+                + seats(send(new TeacherCommand.Dismiss(target, reason)).seats()) + ".");
     }
 }

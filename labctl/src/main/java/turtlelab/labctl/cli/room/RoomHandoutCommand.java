@@ -19,11 +19,7 @@ final class RoomHandoutCommand extends BaseRoomCommand {
     @Parameters(index = "0", paramLabel = "AGENDA", description = "A file, half-day or full-day.")
     private String agenda = "";
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "FOLDER",
-            description = "Where to write (default: here).")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FOLDER", description = "Where to write (default: here).")
     private String folder = ".";
 
     @Override

@@ -17,24 +17,17 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "host",
         header = "Host further seats on this machine, for a room that runs on another.",
-        description =
-                "Prints a link of its own. Its seats appear in that room. Ctrl-C takes their labs"
-                        + " down, and keeps seats and progress.",
-        footer = {
-            "%nExample:",
-            "  labctl room host 192.168.1.20 --code K7M-2QX --listen 192.168.1.21"
-        })
+        description = "Prints a link of its own. Its seats appear in that room. Ctrl-C takes their labs"
+                + " down, and keeps seats and progress.",
+        footer = {"%nExample:", "  labctl room host 192.168.1.20 --code K7M-2QX --listen 192.168.1.21"})
 final class RoomHostCommand extends BaseRoomCommand {
-    @Mixin private final HostingOptions hosting = new HostingOptions();
+    @Mixin
+    private final HostingOptions hosting = new HostingOptions();
 
     @Parameters(paramLabel = "ADDRESS", description = "The room, as `room serve` prints it.")
     private String address = "";
 
-    @Option(
-            names = "--code",
-            required = true,
-            paramLabel = "CODE",
-            description = "The room's code.")
+    @Option(names = "--code", required = true, paramLabel = "CODE", description = "The room's code.")
     private String code = "";
 
     @Option(
@@ -43,10 +36,7 @@ final class RoomHostCommand extends BaseRoomCommand {
             description = "This machine's address; without it only this machine can open the link.")
     private @Nullable String listen;
 
-    @Option(
-            names = "--agenda",
-            paramLabel = "FILE",
-            description = "The room's agenda, if that has a pack.")
+    @Option(names = "--agenda", paramLabel = "FILE", description = "The room's agenda, if that has a pack.")
     private @Nullable String agenda;
 
     @Override
@@ -56,17 +46,14 @@ final class RoomHostCommand extends BaseRoomCommand {
             throw OptionValues.invalid("--code: copy it from the room's screen");
         }
         var pack = Optional.ofNullable(agenda).map(this::loadAgenda).flatMap(AgendaPlan::pack);
-        try (var _ =
-                        CtrlCHandler.interruptsThisThread(
-                                HostingOptions.CLOSE_TIMEOUT,
-                                () -> printErr("Taking the labs down."));
-                var _ =
-                        hosting.open(
-                                options,
-                                Objects.requireNonNullElse(listen, options.session().host()),
-                                room,
-                                code,
-                                pack)) {
+        try (var _ = CtrlCHandler.interruptsThisThread(
+                        HostingOptions.CLOSE_TIMEOUT, () -> printErr("Taking the labs down."));
+                var _ = hosting.open(
+                        options,
+                        Objects.requireNonNullElse(listen, options.session().host()),
+                        room,
+                        code,
+                        pack)) {
             time().pause(RoomMembership.LIFETIME);
         }
     }

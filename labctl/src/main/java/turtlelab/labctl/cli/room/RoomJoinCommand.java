@@ -17,10 +17,9 @@ import turtlelab.drivers.exec.LabException;
 @Command(
         name = "join",
         header = "Take a seat in a teacher's room, and share your progress.",
-        description =
-                "Runs in the background until `labctl room leave`, for 12 hours at most. It opens"
-                        + " no port, and your lab does not depend on the room. Join again to change"
-                        + " your name or what you allow; you keep your seat.",
+        description = "Runs in the background until `labctl room leave`, for 12 hours at most. It opens"
+                + " no port, and your lab does not depend on the room. Join again to change"
+                + " your name or what you allow; you keep your seat.",
         footer = {
             "%nExamples:",
             "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",
@@ -30,19 +29,13 @@ final class RoomJoinCommand extends BaseRoomCommand {
     @Parameters(paramLabel = "ADDRESS", description = "From the teacher's screen.")
     private String address = "";
 
-    @Option(
-            names = "--code",
-            required = true,
-            paramLabel = "CODE",
-            description = "From the teacher's screen.")
+    @Option(names = "--code", required = true, paramLabel = "CODE", description = "From the teacher's screen.")
     private String code = "";
 
     @Option(names = "--name", paramLabel = "NAME", description = "The name that the teacher sees.")
     private String name = "";
 
-    @Option(
-            names = "--teacher-may-reset",
-            description = "Let the teacher reset your lesson without asking you.")
+    @Option(names = "--teacher-may-reset", description = "Let the teacher reset your lesson without asking you.")
     private boolean mayReset;
 
     @Option(names = "--show", description = "Print each message instead of sending it.")
@@ -67,21 +60,17 @@ final class RoomJoinCommand extends BaseRoomCommand {
         }
     }
 
-    private void join(RoomAddress room, SeatMessage.Join join)
-            throws IOException, InterruptedException {
+    private void join(RoomAddress room, SeatMessage.Join join) throws IOException, InterruptedException {
         var agent = agent();
         var before = agent.seat().membership();
         var sameRoom = before.filter(it -> it.address().equals(room.toString()));
-        var client =
-                sameRoom.map(RoomMembership::client)
-                        .orElse(new SeatClient(RoomTransport.to(room), ""));
+        var client = sameRoom.map(RoomMembership::client).orElse(new SeatClient(RoomTransport.to(room), ""));
         var ticket = client.join(join);
         if (before.isPresent() && sameRoom.isEmpty()) {
             var _ = before.get().leave(new SeatMessage.Leave(""), time());
         }
         long now = Instant.now().toEpochMilli();
-        var membership =
-                new RoomMembership(room.toString(), ticket, join.name(), mayReset, now, true);
+        var membership = new RoomMembership(room.toString(), ticket, join.name(), mayReset, now, true);
         agent.stop();
         agent.seat().save(membership);
         agent.ensureRunning();
@@ -89,11 +78,10 @@ final class RoomJoinCommand extends BaseRoomCommand {
     }
 
     private void show(RoomAddress room, SeatMessage.Join join) throws IOException {
-        RoomTransport printer =
-                (path, _, json) -> {
-                    print("POST " + room.url() + path + " " + json);
-                    return "";
-                };
+        RoomTransport printer = (path, _, json) -> {
+            print("POST " + room.url() + path + " " + json);
+            return "";
+        };
         var client = new SeatClient(printer, "");
         client.send(join);
         client.send(new LessonLearner(options).progress());

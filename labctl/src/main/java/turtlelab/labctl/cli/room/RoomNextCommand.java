@@ -20,14 +20,13 @@ final class RoomNextCommand extends BaseRoomCommand {
         var agenda = room().show().orElseThrow(this::closed).agenda();
         for (int i = 0; i < agenda.size(); i++) {
             var row = agenda.get(i);
-            print(
-                    "%s %2d  %5s  %s %s"
-                            .formatted(
-                                    row.current() ? ">" : " ",
-                                    i + 1,
-                                    row.time(),
-                                    row.offer().kind(),
-                                    row.offer().name()));
+            print("%s %2d  %5s  %s %s"
+                    .formatted(
+                            row.current() ? ">" : " ",
+                            i + 1,
+                            row.time(),
+                            row.offer().kind(),
+                            row.offer().name()));
         }
         print("Offered to " + seats(done.seats()) + ".");
     }

@@ -24,9 +24,8 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "serve",
         header = "Open a room, and see on a page who is at which lesson.",
-        description =
-                "Runs until Ctrl-C, or until it has been idle for an hour. Seats and the join code"
-                        + " survive a restart, in .lab-room/room.jsonl, for 24 hours.",
+        description = "Runs until Ctrl-C, or until it has been idle for an hour. Seats and the join code"
+                + " survive a restart, in .lab-room/room.jsonl, for 24 hours.",
         footer = {
             "%nExamples:",
             "  labctl room serve --listen 192.168.1.20",
@@ -63,29 +62,25 @@ final class RoomServeCommand extends BaseRoomCommand {
             description = "Run each participant's lab here, and print one link for their browsers.")
     private boolean hostsLabs;
 
-    @Mixin private final HostingOptions hosting = new HostingOptions();
+    @Mixin
+    private final HostingOptions hosting = new HostingOptions();
 
     @Override
     void run() throws InterruptedException {
         if (hosting.isGiven() && !hostsLabs) {
             throw OptionValues.invalid(
-                    "--seats, --class-port, --cert, --key, --public-url and --idle-after need"
-                            + " --host-labs");
+                    "--seats, --class-port, --cert, --key, --public-url and --idle-after need" + " --host-labs");
         }
         var plan = Optional.ofNullable(agenda).map(this::loadAgenda);
         var address = address();
         room().show().ifPresent(RoomServeCommand::refuseSecond);
         var roster = createRoster(plan);
-        try (var _ =
-                        CtrlCHandler.interruptsThisThread(
-                                HostingOptions.CLOSE_TIMEOUT,
-                                () ->
-                                        printErr(
-                                                hostsLabs
-                                                        ? "Closing the room, and taking its labs"
-                                                                + " down."
-                                                        : "Closing the room. All labs keep"
-                                                                + " running."));
+        try (var _ = CtrlCHandler.interruptsThisThread(
+                        HostingOptions.CLOSE_TIMEOUT,
+                        () -> printErr(
+                                hostsLabs
+                                        ? "Closing the room, and taking its labs" + " down."
+                                        : "Closing the room. All labs keep" + " running."));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
                 var _ = hostsLabs ? host(server, roster, plan) : null;
@@ -110,27 +105,24 @@ final class RoomServeCommand extends BaseRoomCommand {
                 .flatMap(it -> it.lessons().stream())
                 .filter(it -> !it.isIncident())
                 .forEach(it -> outlines.put(it.name(), LessonPlans.outline(it)));
-        var roster =
-                new RoomRoster(
-                        forget ? RosterStore.none() : room().store(),
-                        outlines,
-                        LessonPlans.incidents(options.session()),
-                        InstantSource.system(),
-                        new SecureRandom());
+        var roster = new RoomRoster(
+                forget ? RosterStore.none() : room().store(),
+                outlines,
+                LessonPlans.incidents(options.session()),
+                InstantSource.system(),
+                new SecureRandom());
         // The code outlives a restart, and so does the draw of a random incident.
         plan.ifPresent(it -> roster.setAgenda(it.toRows(roster.code().hashCode())));
         return roster;
     }
 
-    private HostingOptions.HostedClass host(
-            RoomServer server, RoomRoster roster, Optional<AgendaPlan> plan) {
-        var hosted =
-                hosting.open(
-                        options,
-                        Objects.requireNonNullElse(listen, options.session().host()),
-                        server.address(),
-                        roster.code(),
-                        plan.flatMap(AgendaPlan::pack));
+    private HostingOptions.HostedClass host(RoomServer server, RoomRoster roster, Optional<AgendaPlan> plan) {
+        var hosted = hosting.open(
+                options,
+                Objects.requireNonNullElse(listen, options.session().host()),
+                server.address(),
+                roster.code(),
+                plan.flatMap(AgendaPlan::pack));
         roster.setLink(hosted.server().link());
         return hosted;
     }
@@ -155,17 +147,15 @@ final class RoomServeCommand extends BaseRoomCommand {
     }
 
     private static void refuseSecond(TeacherCommand.Shown open) {
-        throw LabException.refused(
-                "a room is open here already, at %s: see `labctl room show`, or end it by Ctrl-C"
-                        .formatted(open.address()));
+        throw LabException.refused("a room is open here already, at %s: see `labctl room show`, or end it by Ctrl-C"
+                .formatted(open.address()));
     }
 
     private RoomServer open(RoomAddress address, RoomRoster roster) {
         try {
             return RoomServer.open(address, roster, room(), time());
         } catch (IOException e) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -175,24 +165,15 @@ final class RoomServeCommand extends BaseRoomCommand {
         }
         print("Your own page: " + server.page());
         if (hostsLabs) {
-            printErr(
-                    "Further machines run: labctl room host %s --code %s"
-                            .formatted(server.address(), roster.code()));
+            printErr("Further machines run: labctl room host %s --code %s".formatted(server.address(), roster.code()));
         } else if (server.address().host().isLoopbackAddress()) {
-            printErr(
-                    "Only this machine can join. For others use --listen ADDRESS"
-                            + addressHint()
-                            + ".");
+            printErr("Only this machine can join. For others use --listen ADDRESS" + addressHint() + ".");
         } else {
-            printErr(
-                    "Traffic is not encrypted: anyone on this network can read names, lessons and");
+            printErr("Traffic is not encrypted: anyone on this network can read names, lessons and");
             printErr("messages, and impersonate a seat. Open your page on this machine only.");
         }
         if (!roster.rows().isEmpty()) {
-            printErr(
-                    "The room remembers "
-                            + seats(roster.rows().size())
-                            + "; --forget begins anew.");
+            printErr("The room remembers " + seats(roster.rows().size()) + "; --forget begins anew.");
         }
     }
 }

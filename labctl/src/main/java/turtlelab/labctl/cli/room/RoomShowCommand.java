@@ -44,12 +44,8 @@ final class RoomShowCommand extends BaseRoomCommand {
         } else if (json) {
             print(Json.write(shown));
         } else {
-            open.ifPresent(
-                    it ->
-                            print(
-                                    it.link().isEmpty()
-                                            ? invitation(it.address(), it.code())
-                                            : "Participants open: " + it.link()));
+            open.ifPresent(it -> print(
+                    it.link().isEmpty() ? invitation(it.address(), it.code()) : "Participants open: " + it.link()));
             table(rows).forEach(this::print);
             rows.stream().flatMap(RoomShowCommand::remarks).forEach(this::print);
             shown.predictions().forEach(this::printTally);
@@ -58,44 +54,33 @@ final class RoomShowCommand extends BaseRoomCommand {
 
     private void printTally(PredictionTally tally) {
         print("");
-        print(
-                "Predictions in %s, step %d: %s"
-                        .formatted(tally.lesson(), tally.step(), tally.ask()));
+        print("Predictions in %s, step %d: %s".formatted(tally.lesson(), tally.step(), tally.ask()));
         for (var answer : tally.answers()) {
-            print(
-                    "%4d  %s%s"
-                            .formatted(
-                                    answer.seats(),
-                                    answer.text(),
-                                    answer.right() ? " (correct)" : ""));
+            print("%4d  %s%s".formatted(answer.seats(), answer.text(), answer.right() ? " (correct)" : ""));
         }
     }
 
     private TeacherCommand.Shown stored() {
-        var roster =
-                new RoomRoster(
-                        room().store(),
-                        LessonPlans.plans(options.session()),
-                        LessonPlans.incidents(options.session()),
-                        InstantSource.system(),
-                        new SecureRandom());
+        var roster = new RoomRoster(
+                room().store(),
+                LessonPlans.plans(options.session()),
+                LessonPlans.incidents(options.session()),
+                InstantSource.system(),
+                new SecureRandom());
         var rows = roster.rows();
         if (rows.isEmpty()) {
             agent().removeIfEmpty();
             throw closed();
         }
         printErr("The room is closed. This is what it has stored.");
-        return new TeacherCommand.Shown(
-                "", "", rows, roster.predictions(), List.of(), List.of(), "", List.of());
+        return new TeacherCommand.Shown("", "", rows, roster.predictions(), List.of(), List.of(), "", List.of());
     }
 
     private List<String> table(List<RosterRow> rows) {
         if (rows.isEmpty()) {
             return List.of("Nobody has joined yet.");
         }
-        var table =
-                new TerminalTable(
-                        "SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
+        var table = new TerminalTable("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
         rows.forEach(row -> table.row(cells(row)));
         return table.lines(options.session().terminal().width());
     }
@@ -103,14 +88,12 @@ final class RoomShowCommand extends BaseRoomCommand {
     private static String[] cells(RosterRow row) {
         var step = row.step() + (row.steps() == 0 ? "" : "/" + row.steps());
         var since = RosterRow.formatSeconds(row.seconds());
-        var who =
-                Stream.of(
-                        String.valueOf(row.seat()),
-                        row.name().isEmpty() ? "-" : row.name(),
-                        row.state() + (row.hand() ? ", hand" : ""));
-        var where =
-                Stream.of(row.lesson(), step, since, row.attempts(), row.hints())
-                        .map(it -> row.lesson().isEmpty() ? "-" : it.toString());
+        var who = Stream.of(
+                String.valueOf(row.seat()),
+                row.name().isEmpty() ? "-" : row.name(),
+                row.state() + (row.hand() ? ", hand" : ""));
+        var where = Stream.of(row.lesson(), step, since, row.attempts(), row.hints())
+                .map(it -> row.lesson().isEmpty() ? "-" : it.toString());
         return Stream.concat(who, where).toArray(String[]::new);
     }
 
@@ -120,14 +103,11 @@ final class RoomShowCommand extends BaseRoomCommand {
         var asks = row.question().isEmpty() ? hand : hand + ": " + row.question();
         var details = row.details();
         boolean hasOtherNumber = details.labSeat() != 0 && details.labSeat() != row.seat();
-        var remarks =
-                Stream.of(
-                        row.hand() ? asks : "",
-                        row.remark(),
-                        hasOtherNumber ? "LAB_SEAT=" + details.labSeat() : "",
-                        details.failingCheck().isEmpty()
-                                ? ""
-                                : "not yet: " + details.failingCheck());
+        var remarks = Stream.of(
+                row.hand() ? asks : "",
+                row.remark(),
+                hasOtherNumber ? "LAB_SEAT=" + details.labSeat() : "",
+                details.failingCheck().isEmpty() ? "" : "not yet: " + details.failingCheck());
         var incidents = details.incidents().stream().map(it -> "incident " + it.describe());
         return Stream.concat(remarks, incidents)
                 .filter(it -> !it.isEmpty())

@@ -10,25 +10,21 @@ import turtlelab.classroom.room.message.RoomText;
 
 /** The messages that tell a learner what is shared with a room. */
 final class SharingNotices {
-    private static final String DETAILS =
-            """
+    private static final String DETAILS = """
             finished lessons, predictions, incidents and scores, LAB_SEAT, labctl's version,
             and the failing check, which may quote a key, value or address of the lesson's lab.
             Never: the commands that you type.\
             """;
     private static final String NO_DETAILS =
-            "and labctl's version. Never: keys, values, commands, addresses, host names,"
-                    + " predictions.";
+            "and labctl's version. Never: keys, values, commands, addresses, host names," + " predictions.";
 
     private SharingNotices() {}
 
     static List<String> of(RoomMembership it) {
         var name = it.name().isEmpty() ? "without a name" : "as " + RoomText.escape(it.name());
         return List.of(
-                "You have seat %d in the room at %s, %s."
-                        .formatted(it.ticket().seat(), it.address(), name),
-                "You share: lesson and step, whether and when a step was met, how many checks and"
-                        + " hints you used,",
+                "You have seat %d in the room at %s, %s.".formatted(it.ticket().seat(), it.address(), name),
+                "You share: lesson and step, whether and when a step was met, how many checks and" + " hints you used,",
                 it.sharesDetails() ? DETAILS : NO_DETAILS,
                 it.mayReset()
                         ? "The teacher may reset your lesson without asking."
@@ -38,8 +34,7 @@ final class SharingNotices {
     }
 
     static String reminder(RoomMembership it) {
-        return "In the room at %s you share your progress: see `labctl room`."
-                .formatted(it.address());
+        return "In the room at %s you share your progress: see `labctl room`.".formatted(it.address());
     }
 
     static String unreachable(Instant since) {

@@ -34,8 +34,7 @@ public final class ErrorPrinter {
     }
 
     private static String line(Throwable failure) {
-        return failure instanceof UncheckedIOException
-                        && failure.getCause() instanceof IOException cause
+        return failure instanceof UncheckedIOException && failure.getCause() instanceof IOException cause
                 ? explain(cause)
                 : String.valueOf(failure.getMessage());
     }
@@ -44,8 +43,7 @@ public final class ErrorPrinter {
     private static String explain(IOException e) {
         var message = String.valueOf(e.getMessage());
         if (message.contains(DISK_FULL)) {
-            return "the disk is full (%s): free some space, see `df -h`, then try again"
-                    .formatted(message);
+            return "the disk is full (%s): free some space, see `df -h`, then try again".formatted(message);
         }
         return e instanceof FileSystemException file
                 ? "cannot use %s: %s".formatted(file.getFile(), IoErrors.describe(e))

@@ -21,25 +21,21 @@ public final class FaultPrinter {
 
     /** A line for each active fault, and a warning if the fault daemon is not running. */
     public static List<String> lines(LiveLab lab) {
-        var faults =
-                new FaultInjector(lab, ProgressReporter.silent())
-                        .active().stream().map(it -> line(it, FaultStore.now()));
-        var warning =
-                Stream.of(
-                                "The lab's fault daemon, which relays its links, has exited:"
-                                        + " `labctl up` starts it.")
-                        .filter(_ -> lab.faultDaemon().hasDied());
+        var faults = new FaultInjector(lab, ProgressReporter.silent())
+                .active().stream().map(it -> line(it, FaultStore.now()));
+        var warning = Stream.of(
+                        "The lab's fault daemon, which relays its links, has exited:" + " `labctl up` starts it.")
+                .filter(_ -> lab.faultDaemon().hasDied());
         return Stream.concat(faults, warning).toList();
     }
 
     public static ObjectNode json(Fault fault) {
-        var json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("id", fault.id())
-                        .put("kind", fault.kind().toString())
-                        .put("words", fault.words())
-                        .put("since", Instant.ofEpochMilli(fault.since()).toString());
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", fault.id())
+                .put("kind", fault.kind().toString())
+                .put("words", fault.words())
+                .put("since", Instant.ofEpochMilli(fault.since()).toString());
         if (fault.until() != Fault.FOREVER) {
             json.put("millisLeft", Math.max(0, fault.until() - FaultStore.now()));
         }

@@ -27,8 +27,7 @@ import turtlelab.labctl.render.ProgressReporter;
 /** The options that select a command's lab. */
 public final class LabOptions {
 
-    private static final String NO_LAB =
-            "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
+    private static final String NO_LAB = "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
     private static final String OTHER_MACHINES =
             "This folder also has Vagrant machines, which are left alone. labctl takes them over"
                     + " after `labctl down`; `vagrant destroy` removes them.";
@@ -42,10 +41,7 @@ public final class LabOptions {
             description = "The lab's file or folder (default: the nearest here or above).")
     private @Nullable Path file;
 
-    @Option(
-            names = "--driver",
-            paramLabel = "NAME",
-            description = "Where nodes run: " + Drivers.NAMES + ".")
+    @Option(names = "--driver", paramLabel = "NAME", description = "Where nodes run: " + Drivers.NAMES + ".")
     private @Nullable String driver;
 
     @Option(
@@ -67,7 +63,8 @@ public final class LabOptions {
     public static Optional<LiveLab> findIn(CliSession session) {
         var options = new LabOptions();
         options.explicitSession = session;
-        boolean exists = options.folder().isRecorded() || options.location().machines().isPresent();
+        boolean exists =
+                options.folder().isRecorded() || options.location().machines().isPresent();
         options.hasWarned = true;
         return exists ? options.find() : Optional.empty();
     }
@@ -123,11 +120,8 @@ public final class LabOptions {
      * @throws LabException if there is none
      */
     public LiveLab existing() {
-        return find().orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        NO_LAB.formatted(folder().path().getParent())
-                                                + seatHint()));
+        return find().orElseThrow(() ->
+                LabException.invalid(NO_LAB.formatted(folder().path().getParent()) + seatHint()));
     }
 
     /** Takes over a changed {@code heap} of the lab's file, for the nodes' next start. */
@@ -196,9 +190,8 @@ public final class LabOptions {
         var lab = planned(count);
         if (folder().recorded().isEmpty()) {
             if (finder().hasOtherMachines(lab.lab())) {
-                throw LabException.refused(
-                        "this folder has Vagrant machines: `labctl start` starts them, `labctl"
-                                + " down` destroys them; for a lab beside them add --seat 1");
+                throw LabException.refused("this folder has Vagrant machines: `labctl start` starts them, `labctl"
+                        + " down` destroys them; for a lab beside them add --seat 1");
             }
             int nodes = lab.lab().nodes().size();
             NodeCountOption.check("%d nodes in %s".formatted(nodes, location().file()), nodes);
@@ -218,9 +211,7 @@ public final class LabOptions {
     public Lab template() {
         var machines = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
         if (driver != null && machines.contains(driver)) {
-            throw OptionValues.invalid(
-                    "--driver %s: a temporary lab runs on local, netns or docker"
-                            .formatted(driver));
+            throw OptionValues.invalid("--driver %s: a temporary lab runs on local, netns or docker".formatted(driver));
         }
         var lab = location().lab();
         var own = machines.contains(lab.driver()) ? LocalDriver.NAME : lab.driver();

@@ -11,7 +11,6 @@ public final class LabctlVersion {
      * jar.
      */
     public static String get() {
-        return Objects.requireNonNullElse(
-                LabctlVersion.class.getPackage().getImplementationVersion(), "development");
+        return Objects.requireNonNullElse(LabctlVersion.class.getPackage().getImplementationVersion(), "development");
     }
 }

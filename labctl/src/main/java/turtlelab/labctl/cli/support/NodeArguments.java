@@ -16,8 +16,7 @@ public final class NodeArguments {
     private NodeArguments() {}
 
     /** The nodes of these names; all of the lab where none is named. */
-    public static List<NodeSpec> named(LiveLab lab, List<String> names)
-            throws InterruptedException {
+    public static List<NodeSpec> named(LiveLab lab, List<String> names) throws InterruptedException {
         if (names.isEmpty()) {
             return lab.lab().nodes();
         }
@@ -37,11 +36,8 @@ public final class NodeArguments {
         return new ClusterProbe(lab)
                 .settle()
                 .leader()
-                .orElseThrow(
-                        () ->
-                                LabException.unhealthy(
-                                        "there is no leader: `labctl up` starts the nodes that are"
-                                                + " down"))
+                .orElseThrow(() ->
+                        LabException.unhealthy("there is no leader: `labctl up` starts the nodes that are" + " down"))
                 .node();
     }
 }

@@ -36,17 +36,13 @@ public final class NodeCountOption {
             return value();
         }
         if (!positional.matches("[0-9]{1,3}")) {
-            throw LabException.invalid(
-                    "'%s' is not a number of nodes; `labctl start %s` starts a single node"
-                            .formatted(positional, positional));
+            throw LabException.invalid("'%s' is not a number of nodes; `labctl start %s` starts a single node"
+                    .formatted(positional, positional));
         }
         int number = Integer.parseInt(positional);
-        count.filter(it -> it != number)
-                .ifPresent(
-                        it -> {
-                            throw LabException.invalid(
-                                    "%d nodes or %d? Specify only one".formatted(number, it));
-                        });
+        count.filter(it -> it != number).ifPresent(it -> {
+            throw LabException.invalid("%d nodes or %d? Specify only one".formatted(number, it));
+        });
         check(positional + " nodes", number);
         return Optional.of(number);
     }
@@ -59,8 +55,7 @@ public final class NodeCountOption {
      */
     static void check(String source, int count) {
         if (!SUPPORTED.contains(count)) {
-            throw LabException.invalid(
-                    source + ": use 1, 3, 5 or 7; an even number tolerates no more failures");
+            throw LabException.invalid(source + ": use 1, 3, 5 or 7; an even number tolerates no more failures");
         }
     }
 }

@@ -20,10 +20,9 @@ public final class SetOptions {
     @Option(
             names = "--set",
             paramLabel = "FLAG=VALUE",
-            description =
-                    "Set a flag of etcd: quota-backend-bytes=16M for all nodes,"
-                            + " turtle2:log-level=debug for one. Without a value it is the default"
-                            + " again. May be repeated.")
+            description = "Set a flag of etcd: quota-backend-bytes=16M for all nodes,"
+                    + " turtle2:log-level=debug for one. Without a value it is the default"
+                    + " again. May be repeated.")
     private List<String> given = List.of();
 
     /**
@@ -38,8 +37,7 @@ public final class SetOptions {
         }
         if (lab.folder().recorded().isPresent()) {
             throw LabException.refused(
-                    ("this lab exists with other settings: `labctl restart %s` changes them and"
-                                    + " keeps its data")
+                    ("this lab exists with other settings: `labctl restart %s` changes them and" + " keeps its data")
                             .formatted(asArguments()));
         }
         return lab.withLab(wanted);
@@ -110,9 +108,7 @@ public final class SetOptions {
     }
 
     private static Map<String, Map<String, String>> variables(Lab lab) {
-        return lab.nodes().stream()
-                .map(NodeSpec::name)
-                .collect(Collectors.toMap(it -> it, lab.settings()::variables));
+        return lab.nodes().stream().map(NodeSpec::name).collect(Collectors.toMap(it -> it, lab.settings()::variables));
     }
 
     private String asArguments() {

@@ -31,18 +31,16 @@ import turtlelab.labctl.slowmotion.RuleSwitch;
 /** A formatter of a lab's status, as a table or as JSON. */
 public final class StatusPrinter {
 
-    private static final Map<String, AnsiColours.Colour> HEALTH_COLOURS =
-            Map.of(
-                    "healthy", AnsiColours.Colour.GREEN,
-                    "unhealthy", AnsiColours.Colour.YELLOW,
-                    "paused", AnsiColours.Colour.YELLOW,
-                    "corrupt", AnsiColours.Colour.RED,
-                    "removed", AnsiColours.Colour.RED,
-                    "unreachable", AnsiColours.Colour.RED,
-                    "stopped", AnsiColours.Colour.RED);
+    private static final Map<String, AnsiColours.Colour> HEALTH_COLOURS = Map.of(
+            "healthy", AnsiColours.Colour.GREEN,
+            "unhealthy", AnsiColours.Colour.YELLOW,
+            "paused", AnsiColours.Colour.YELLOW,
+            "corrupt", AnsiColours.Colour.RED,
+            "removed", AnsiColours.Colour.RED,
+            "unreachable", AnsiColours.Colour.RED,
+            "stopped", AnsiColours.Colour.RED);
 
-    private static final String NOSPACE_ADVICE =
-            """
+    private static final String NOSPACE_ADVICE = """
             The database is full, so writes fail. Compact old revisions, then disarm the alarm:
               labctl ctl compaction %d
               labctl ctl defrag
@@ -53,9 +51,7 @@ public final class StatusPrinter {
 
     /** The table's lines. */
     public static List<String> table(LabStatus probe, Terminal terminal) {
-        var table =
-                new TerminalTable(
-                        "NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
+        var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
         probe.reports().forEach(report -> table.row(cells(report)));
         var lines = table.lines(terminal.width());
         var painted = terminal.colours() ? AnsiColours.paint(lines, HEALTH_COLOURS) : lines;
@@ -64,10 +60,9 @@ public final class StatusPrinter {
 
     /** A line with the lab's settings; empty if all are defaults. */
     public static String settings(LiveLab lab, LabStatus probe) {
-        var text =
-                lab.driver() instanceof MachineDriver
-                        ? EffectiveSettings.of(lab, probe).toString()
-                        : lab.lab().settings().toString();
+        var text = lab.driver() instanceof MachineDriver
+                ? EffectiveSettings.of(lab, probe).toString()
+                : lab.lab().settings().toString();
         return text.isEmpty() ? "" : "settings: %s%n".formatted(text);
     }
 
@@ -78,20 +73,13 @@ public final class StatusPrinter {
             report.status()
                     .map(NodeStatus::version)
                     .filter(it -> !it.isEmpty())
-                    .ifPresent(
-                            it ->
-                                    names.computeIfAbsent(it, _ -> new ArrayList<>())
-                                            .add(report.node().name()));
+                    .ifPresent(it -> names.computeIfAbsent(it, _ -> new ArrayList<>())
+                            .add(report.node().name()));
         }
         return lab.lab().engine() != Engine.ETCD || names.isEmpty()
                 ? ""
                 : names.entrySet().stream()
-                        .map(
-                                it ->
-                                        "etcd %s on %s"
-                                                .formatted(
-                                                        it.getKey(),
-                                                        String.join(", ", it.getValue())))
+                        .map(it -> "etcd %s on %s".formatted(it.getKey(), String.join(", ", it.getValue())))
                         .collect(Collectors.joining("; ", "versions: ", "\n"));
     }
 
@@ -107,17 +95,15 @@ public final class StatusPrinter {
 
     /** The fixes for nodes that need attention, which do not fit into the table. */
     private static Stream<String> remarks(LabStatus probe) {
-        var ofNodes =
-                probe.reports().stream()
-                        .filter(NodeReport::needsIntervention)
-                        .map(report -> report.node().name() + ": " + report.reason());
+        var ofNodes = probe.reports().stream()
+                .filter(NodeReport::needsIntervention)
+                .map(report -> report.node().name() + ": " + report.reason());
         return Stream.concat(probe.split().map(ClusterSplit::cause).stream(), ofNodes);
     }
 
     /** The repairs for separate clusters and for nodes that have failed. */
     public static List<String> fixes(LabStatus probe) {
-        var failed =
-                probe.reports().stream().filter(NodeReport::hasFailed).map(NodeReport::failureFix);
+        var failed = probe.reports().stream().filter(NodeReport::hasFailed).map(NodeReport::failureFix);
         return Stream.concat(probe.split().map(ClusterSplit::repair).stream(), failed)
                 .map("fix: "::concat)
                 .toList();
@@ -160,8 +146,7 @@ public final class StatusPrinter {
         return Json.pretty(nodes);
     }
 
-    private static void fill(
-            ObjectNode json, LiveLab lab, NodeReport report, Map<String, String> settings) {
+    private static void fill(ObjectNode json, LiveLab lab, NodeReport report, Map<String, String> settings) {
         json.put("name", report.node().name());
         json.put("clientUrl", lab.endpoint(report.node()));
         json.put("health", report.health().toString());
@@ -172,25 +157,21 @@ public final class StatusPrinter {
             var object = json.putObject("settings");
             settings.forEach((flag, value) -> object.put(flag, value));
         }
-        report.status()
-                .ifPresent(
-                        status -> {
-                            json.put("id", Long.toHexString(status.memberId()));
-                            if (status.clusterId() != 0) {
-                                json.put("clusterId", Long.toHexString(status.clusterId()));
-                            }
-                            json.put("role", report.role());
-                            json.put("term", status.term());
-                            json.put("commitIndex", status.commitIndex());
-                            json.put("appliedIndex", status.appliedIndex());
-                            json.put("revision", status.revision());
-                            json.put("version", status.version());
-                        });
-        report.process()
-                .ifPresent(
-                        process -> {
-                            json.put("pid", process.pid());
-                            json.put("rssBytes", process.residentBytes());
-                        });
+        report.status().ifPresent(status -> {
+            json.put("id", Long.toHexString(status.memberId()));
+            if (status.clusterId() != 0) {
+                json.put("clusterId", Long.toHexString(status.clusterId()));
+            }
+            json.put("role", report.role());
+            json.put("term", status.term());
+            json.put("commitIndex", status.commitIndex());
+            json.put("appliedIndex", status.appliedIndex());
+            json.put("revision", status.revision());
+            json.put("version", status.version());
+        });
+        report.process().ifPresent(process -> {
+            json.put("pid", process.pid());
+            json.put("rssBytes", process.residentBytes());
+        });
     }
 }

@@ -14,8 +14,7 @@ public record ToolOffer(CliSession session) {
     public boolean offer(ToolVersion tool) {
         try {
             return session.context().programLocator().find(tool).isPresent()
-                    || new ToolInstaller(session.environment(), session.streams())
-                            .install(tool.toRelease(), "");
+                    || new ToolInstaller(session.environment(), session.streams()).install(tool.toRelease(), "");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

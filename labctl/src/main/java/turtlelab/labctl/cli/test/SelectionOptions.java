@@ -25,10 +25,7 @@ final class SelectionOptions {
             description = "Only scenarios with these tags: '@smoke and not @slow'.")
     private String tags = "";
 
-    @Option(
-            names = "--name",
-            paramLabel = "REGEX",
-            description = "Only scenarios whose names contain this.")
+    @Option(names = "--name", paramLabel = "REGEX", description = "Only scenarios whose names contain this.")
     private String name = "";
 
     @Option(
@@ -51,9 +48,7 @@ final class SelectionOptions {
         try {
             var _ = Pattern.compile(name);
         } catch (PatternSyntaxException e) {
-            throw OptionValues.invalid(
-                    "--name %s is not a regular expression: %s"
-                            .formatted(name, e.getDescription()));
+            throw OptionValues.invalid("--name %s is not a regular expression: %s".formatted(name, e.getDescription()));
         }
         return new TestPlan.Selection(
                 features.stream().map(it -> featureUri(folder, it)).toList(),
@@ -70,8 +65,7 @@ final class SelectionOptions {
             throw OptionValues.invalid(argument + ": the name of a feature file ends in .feature");
         }
         if (Files.isRegularFile(file) && file.toFile().length() == 0) {
-            throw OptionValues.invalid(
-                    argument + " is empty: `labctl test --init` writes a feature to begin with");
+            throw OptionValues.invalid(argument + " is empty: `labctl test --init` writes a feature to begin with");
         }
         return file.toUri() + parts.group(2);
     }

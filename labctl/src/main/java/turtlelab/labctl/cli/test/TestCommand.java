@@ -30,11 +30,10 @@ import turtlelab.labctl.lab.ProgramLocator;
 @Command(
         name = "test",
         header = "Run Gherkin features against a cluster.",
-        description =
-                "Without an argument it runs the shipped health, member-add and failure features."
-                    + " Scenarios get a temporary lab like that of lab.yaml. A feature file can run"
-                    + " commands, so read it first. Exits with 7 if a scenario failed, and with 8"
-                    + " if all were skipped.",
+        description = "Without an argument it runs the shipped health, member-add and failure features."
+                + " Scenarios get a temporary lab like that of lab.yaml. A feature file can run"
+                + " commands, so read it first. Exits with 7 if a scenario failed, and with 8"
+                + " if all were skipped.",
         footer = {
             "%nExamples:",
             "  labctl test",
@@ -47,22 +46,25 @@ public final class TestCommand implements Callable<Integer> {
     private static final int MAX_TIMEOUT_FACTOR = 99;
     private static final String STARTER = "starter.feature";
 
-    @Mixin private final SelectionOptions selection = new SelectionOptions();
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final TemporaryLabOptions temporary = new TemporaryLabOptions();
+    @Mixin
+    private final SelectionOptions selection = new SelectionOptions();
 
-    @Spec private @Nullable CommandSpec spec;
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final TemporaryLabOptions temporary = new TemporaryLabOptions();
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Option(
             names = "--running",
-            description =
-                    "Use the running lab. Its data is kept and injected faults are healed;"
-                            + " scenarios that would change more are skipped.")
+            description = "Use the running lab. Its data is kept and injected faults are healed;"
+                    + " scenarios that would change more are skipped.")
     private boolean running;
 
-    @Option(
-            names = "--strict",
-            description = "Fail if a scenario is skipped, or a process exits unexpectedly.")
+    @Option(names = "--strict", description = "Fail if a scenario is skipped, or a process exits unexpectedly.")
     private boolean strict;
 
     @Option(names = "--init", description = "Write starter.feature, and run nothing.")
@@ -128,10 +130,7 @@ public final class TestCommand implements Callable<Integer> {
         } catch (FileAlreadyExistsException _) {
             throw OptionValues.invalid(STARTER + " already exists: rename it first");
         }
-        options.session()
-                .streams()
-                .out()
-                .printf("Wrote %1$s. Run it with `labctl test --strict %1$s`.%n", STARTER);
+        options.session().streams().out().printf("Wrote %1$s. Run it with `labctl test --strict %1$s`.%n", STARTER);
         return ExitCodes.OK;
     }
 
@@ -139,53 +138,36 @@ public final class TestCommand implements Callable<Integer> {
         var folder = options.session().folder();
         var selected = selection.resolve(folder);
         if (timeoutFactor < 1 || timeoutFactor > MAX_TIMEOUT_FACTOR) {
-            throw OptionValues.invalid(
-                    "--timeout-factor %d: use 1 to %d"
-                            .formatted(timeoutFactor, MAX_TIMEOUT_FACTOR));
+            throw OptionValues.invalid("--timeout-factor %d: use 1 to %d".formatted(timeoutFactor, MAX_TIMEOUT_FACTOR));
         }
         var output = new TestPlan.Output(folder.resolve(report).normalize(), !noHtml, json, dryRun);
         if (!running) {
             var template = temporary.template(options, Optional.empty());
-            return new TestPlan(
-                    selected,
-                    template,
-                    Optional.empty(),
-                    temporary.relay(),
-                    timeoutFactor,
-                    strict,
-                    output);
+            return new TestPlan(selected, template, Optional.empty(), temporary.relay(), timeoutFactor, strict, output);
         }
         if (temporary.isGiven()) {
             throw OptionValues.invalid(
-                    "--running takes the lab as it is: leave out --tls, --set, --relay and"
-                            + " --binary");
+                    "--running takes the lab as it is: leave out --tls, --set, --relay and" + " --binary");
         }
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
-        return new TestPlan(
-                selected,
-                lab.lab(),
-                Optional.of(lab),
-                temporary.relay(),
-                timeoutFactor,
-                strict,
-                output);
+        return new TestPlan(selected, lab.lab(), Optional.of(lab), temporary.relay(), timeoutFactor, strict, output);
     }
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
     private int runInTestRunner() throws IOException {
-        var launcher =
-                ProgramLocator.testRunner()
-                        .orElseThrow(
-                                () ->
-                                        OptionValues.invalid(
-                                                "`labctl test` needs the package turtlelab-test,"
-                                                    + " which has Cucumber and Serenity: install"
-                                                    + " it"));
+        var launcher = ProgramLocator.testRunner()
+                .orElseThrow(() -> OptionValues.invalid("`labctl test` needs the package turtlelab-test,"
+                        + " which has Cucumber and Serenity: install"
+                        + " it"));
         var args = new ArrayList<>(List.of(launcher.toString()));
-        args.addAll(
-                Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs());
-        var builder = new ProcessBuilder(args).directory(options.session().folder().toFile());
+        args.addAll(Objects.requireNonNull(spec)
+                .root()
+                .commandLine()
+                .getParseResult()
+                .originalArgs());
+        var builder =
+                new ProcessBuilder(args).directory(options.session().folder().toFile());
         builder.environment().putAll(options.session().environment());
         var child = builder.inheritIO().start();
         try (var _ = ExitWatchdog.start(ShellCommand.of("sh", "-c", "kill " + child.pid()));

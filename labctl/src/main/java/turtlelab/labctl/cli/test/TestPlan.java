@@ -31,8 +31,7 @@ public record TestPlan(
      * @param name a regular expression for scenario names, or empty
      * @param glue the packages to search for steps in the jars
      */
-    public record Selection(
-            List<String> features, String tags, String name, List<Path> jars, List<String> glue) {}
+    public record Selection(List<String> features, String tags, String name, List<Path> jars, List<String> glue) {}
 
     /**
      * What the run produces.

@@ -14,18 +14,10 @@ import turtlelab.labctl.slowmotion.MessageSelector;
 final class MessageOptions {
     static final String LIST_HINT = "`labctl time` lists them";
 
-    @Option(
-            names = "--from",
-            split = ",",
-            paramLabel = "NODE",
-            description = "Only messages from these nodes.")
+    @Option(names = "--from", split = ",", paramLabel = "NODE", description = "Only messages from these nodes.")
     private List<String> from = new ArrayList<>();
 
-    @Option(
-            names = "--to",
-            split = ",",
-            paramLabel = "NODE",
-            description = "Only messages to these nodes.")
+    @Option(names = "--to", split = ",", paramLabel = "NODE", description = "Only messages to these nodes.")
     private List<String> to = new ArrayList<>();
 
     @Option(
@@ -42,14 +34,10 @@ final class MessageOptions {
             description = "Short for --from and --to with the same nodes.")
     private List<String> among = new ArrayList<>();
 
-    @Option(
-            names = "--all",
-            description = "Every such message that is held now, not only the oldest.")
+    @Option(names = "--all", description = "Every such message that is held now, not only the oldest.")
     private boolean all;
 
-    @Option(
-            names = "--until-idle",
-            description = "Like --all, and again until no such message is held.")
+    @Option(names = "--until-idle", description = "Like --all, and again until no such message is held.")
     private boolean untilIdle;
 
     boolean isGiven() {
@@ -67,8 +55,7 @@ final class MessageOptions {
         for (var kind : kinds) {
             if (!MessageKinds.ALL.contains(kind)) {
                 throw OptionValues.invalid(
-                        "--kind %s: use one of %s"
-                                .formatted(kind, String.join(", ", MessageKinds.ALL)));
+                        "--kind %s: use one of %s".formatted(kind, String.join(", ", MessageKinds.ALL)));
             }
         }
         return new MessageSelector(number(arguments), nodes(from, lab), nodes(to, lab), kinds);
@@ -86,8 +73,7 @@ final class MessageOptions {
         }
         var number = String.join(" ", arguments);
         if (!number.matches("[0-9]{1,18}")) {
-            throw OptionValues.invalid(
-                    "%s is not a message number: %s".formatted(number, LIST_HINT));
+            throw OptionValues.invalid("%s is not a message number: %s".formatted(number, LIST_HINT));
         }
         if (isGiven()) {
             throw OptionValues.invalid("select messages by a number or by options, not both");

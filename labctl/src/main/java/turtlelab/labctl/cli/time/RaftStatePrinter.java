@@ -19,27 +19,24 @@ record RaftStatePrinter(Map<String, RaftStatusReport> nodes) {
         if (nodes.isEmpty()) {
             return List.of();
         }
-        var table =
-                new TerminalTable("NODE", "ROLE", "TERM", "VOTE", "COMMIT", "LOG (INDEX/TERM KEY)");
-        nodes.forEach(
-                (name, it) -> {
-                    var state = it.standing();
-                    table.row(
-                            name,
-                            state.office().label(),
-                            Long.toString(state.term()),
-                            state.vote().isEmpty() ? "-" : Printable.line(it.nameOf(state.vote())),
-                            Long.toString(it.log().commit()),
-                            tail(it.log()));
-                });
+        var table = new TerminalTable("NODE", "ROLE", "TERM", "VOTE", "COMMIT", "LOG (INDEX/TERM KEY)");
+        nodes.forEach((name, it) -> {
+            var state = it.standing();
+            table.row(
+                    name,
+                    state.office().label(),
+                    Long.toString(state.term()),
+                    state.vote().isEmpty() ? "-" : Printable.line(it.nameOf(state.vote())),
+                    Long.toString(it.log().commit()),
+                    tail(it.log()));
+        });
         // Not cut to the terminal's width, which would hide the newest entries.
         var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
-        nodes.forEach(
-                (name, it) -> {
-                    if (!it.peers().isEmpty()) {
-                        lines.add("nextIndex/matchIndex at %s: %s".formatted(name, progress(it)));
-                    }
-                });
+        nodes.forEach((name, it) -> {
+            if (!it.peers().isEmpty()) {
+                lines.add("nextIndex/matchIndex at %s: %s".formatted(name, progress(it)));
+            }
+        });
         return lines;
     }
 
@@ -47,7 +44,8 @@ record RaftStatePrinter(Map<String, RaftStatusReport> nodes) {
      * Equal indexes stand in one column. A log that ends before these columns shows its own end.
      */
     private String tail(RaftStatusReport.LogTail log) {
-        long last = nodes.values().stream().mapToLong(it -> it.log().last()).max().orElse(0);
+        long last =
+                nodes.values().stream().mapToLong(it -> it.log().last()).max().orElse(0);
         long first = (log.last() > last - TAIL_ENTRIES ? last : log.last()) - TAIL_ENTRIES + 1;
         var line = new StringBuilder();
         for (var entry : log.entries()) {
@@ -69,11 +67,10 @@ record RaftStatePrinter(Map<String, RaftStatusReport> nodes) {
     }
 
     private static String entry(RaftStatusReport.LogLine entry) {
-        var key =
-                entry.key().length() > MAX_KEY_LENGTH
-                        ? entry.key().substring(0, MAX_KEY_LENGTH) + "…"
-                        : entry.key();
-        return "%d/%d %s".formatted(entry.index(), entry.term(), Printable.line(key)).strip();
+        var key = entry.key().length() > MAX_KEY_LENGTH ? entry.key().substring(0, MAX_KEY_LENGTH) + "…" : entry.key();
+        return "%d/%d %s"
+                .formatted(entry.index(), entry.term(), Printable.line(key))
+                .strip();
     }
 
     private static String progress(RaftStatusReport leader) {

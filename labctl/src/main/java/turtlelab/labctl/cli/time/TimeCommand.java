@@ -44,18 +44,18 @@ import turtlelab.labctl.slowmotion.TimeController;
         })
 public final class TimeCommand implements Callable<Integer> {
 
-    private static final String ACTIONS =
-            "normal, 0.1x, 0.01x, manual, next, deliver, drop or timeout";
+    private static final String ACTIONS = "normal, 0.1x, 0.01x, manual, next, deliver, drop or timeout";
 
-    @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final MessageOptions messages = new MessageOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
+
+    @Mixin
+    private final MessageOptions messages = new MessageOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Option(
-            names = "--no-delay",
-            description = "Deliver at once, even while a view shows the messages.")
+    @Option(names = "--no-delay", description = "Deliver at once, even while a view shows the messages.")
     private boolean noDelay;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = ACTIONS + ".")
@@ -77,13 +77,8 @@ public final class TimeCommand implements Callable<Integer> {
         var lab = options.existing();
         var control = new TimeController(lab, !noDelay);
         var happened = step.apply(control);
-        var printer =
-                new TimePrinter(
-                        lab,
-                        lab.faultDaemon().pace(),
-                        happened,
-                        new RaftStatePrinter(control.nodes()),
-                        control.held());
+        var printer = new TimePrinter(
+                lab, lab.faultDaemon().pace(), happened, new RaftStatePrinter(control.nodes()), control.held());
         var out = options.session().streams().out();
         if (json) {
             out.println(printer.json());
@@ -97,16 +92,14 @@ public final class TimeCommand implements Callable<Integer> {
         var name = Objects.requireNonNullElse(action, "");
         if (name.equals("deliver") || name.equals("go")) {
             return control ->
-                    control.deliver(
-                            messages.selector(arguments, control.lab().lab()), messages.scope());
+                    control.deliver(messages.selector(arguments, control.lab().lab()), messages.scope());
         }
         if (name.equals("drop") || name.equals("lose")) {
             if (arguments.isEmpty() && !messages.isGiven()) {
                 throw OptionValues.invalid("drop which message? " + MessageOptions.LIST_HINT);
             }
             return control ->
-                    control.drop(
-                            messages.selector(arguments, control.lab().lab()), messages.scope());
+                    control.drop(messages.selector(arguments, control.lab().lab()), messages.scope());
         }
         if (messages.isGiven()) {
             throw OptionValues.invalid("only `time deliver` and `time drop` select messages");
@@ -120,8 +113,7 @@ public final class TimeCommand implements Callable<Integer> {
         Step step = name.equals("next") ? TimeController::next : setting(name);
         if (!arguments.isEmpty()) {
             throw OptionValues.invalid(
-                    "time %s takes no number: leave %s out"
-                            .formatted(name, String.join(" ", arguments)));
+                    "time %s takes no number: leave %s out".formatted(name, String.join(" ", arguments)));
         }
         return step;
     }
@@ -130,19 +122,15 @@ public final class TimeCommand implements Callable<Integer> {
         if (arguments.isEmpty()) {
             throw OptionValues.invalid("name the node that times out: `labctl time timeout NODE`");
         }
-        return control ->
-                control.expireTimers(arguments.stream().map(control.lab().lab()::node).toList());
+        return control -> control.expireTimers(
+                arguments.stream().map(control.lab().lab()::node).toList());
     }
 
     private static Step setting(String action) {
-        var clockSpeed =
-                Stream.of(ClockSpeed.values())
-                        .filter(it -> it.label().equals(action) || it.toString().equals(action))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        OptionValues.invalid(
-                                                "time %s: use %s".formatted(action, ACTIONS)));
+        var clockSpeed = Stream.of(ClockSpeed.values())
+                .filter(it -> it.label().equals(action) || it.toString().equals(action))
+                .findFirst()
+                .orElseThrow(() -> OptionValues.invalid("time %s: use %s".formatted(action, ACTIONS)));
         return control -> {
             control.set(clockSpeed);
             return List.of();

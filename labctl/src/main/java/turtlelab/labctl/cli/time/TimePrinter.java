@@ -18,11 +18,7 @@ import turtlelab.labctl.slowmotion.SlowMotionMessages;
  * @param happened descriptions of what a step did; empty if no step was taken
  */
 record TimePrinter(
-        LiveLab lab,
-        ClockSpeed clockSpeed,
-        List<String> happened,
-        RaftStatePrinter nodes,
-        List<MessageEvent> held) {
+        LiveLab lab, ClockSpeed clockSpeed, List<String> happened, RaftStatePrinter nodes, List<MessageEvent> held) {
 
     private static final int MAX_ROWS = 20;
 
@@ -40,9 +36,7 @@ record TimePrinter(
         }
         if (clockSpeed == ClockSpeed.HAND) {
             lines.addAll(
-                    held.isEmpty()
-                            ? List.of("No message is held: `labctl time next` advances time.")
-                            : table(width));
+                    held.isEmpty() ? List.of("No message is held: `labctl time next` advances time.") : table(width));
         }
         return lines;
     }
@@ -99,29 +93,24 @@ record TimePrinter(
 
     String json() {
         var texts = new SlowMotionMessages(lab);
-        var json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("pace", clockSpeed.toString())
-                        .put("rate", clockSpeed.rate())
-                        .put("changeable", texts.unsupportedReason().isEmpty())
-                        .put(
-                                "remark",
-                                texts.unsupportedReason()
-                                        .orElseGet(() -> texts.details(clockSpeed)));
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("pace", clockSpeed.toString())
+                .put("rate", clockSpeed.rate())
+                .put("changeable", texts.unsupportedReason().isEmpty())
+                .put("remark", texts.unsupportedReason().orElseGet(() -> texts.details(clockSpeed)));
         happened.forEach(json.putArray("happened")::add);
         var messages = json.putArray("held");
         for (var message : held) {
-            var fields =
-                    messages.addObject()
-                            .put("number", message.number())
-                            .put("from", message.link().from())
-                            .put("to", message.link().to())
-                            .put("kind", message.kind())
-                            .put("term", message.term())
-                            .put("index", message.index())
-                            .put("entries", message.entries())
-                            .putObject("fields");
+            var fields = messages.addObject()
+                    .put("number", message.number())
+                    .put("from", message.link().from())
+                    .put("to", message.link().to())
+                    .put("kind", message.kind())
+                    .put("term", message.term())
+                    .put("index", message.index())
+                    .put("entries", message.entries())
+                    .putObject("fields");
             message.fields().forEach(fields::put);
         }
         nodes.addTo(json.putArray("nodes"));

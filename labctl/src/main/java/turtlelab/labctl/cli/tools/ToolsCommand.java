@@ -24,9 +24,8 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "tools",
         header = "List, install and remove releases of etcd and Kubernetes.",
-        description =
-                "They are kept in ~/.cache/turtlelab/tools, and are used if a version is named or"
-                        + " the PATH has no such program. Without a subcommand it lists them.",
+        description = "They are kept in ~/.cache/turtlelab/tools, and are used if a version is named or"
+                + " the PATH has no such program. Without a subcommand it lists them.",
         synopsisSubcommandLabel = "[COMMAND]",
         footer = {
             "%nExamples:",
@@ -37,7 +36,8 @@ import turtlelab.labctl.tools.ToolVersion;
 public final class ToolsCommand implements Callable<Integer> {
     private static final String TOOL = "etcd@3.6, etcd@3.5.30, kubernetes or kubernetes@1.34.3.";
 
-    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin
+    private final SessionMixin run = new SessionMixin();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -58,23 +58,18 @@ public final class ToolsCommand implements Callable<Integer> {
         var installed = cache().list();
         var releases = new LinkedHashSet<>(installed);
         for (var tool : Tool.values()) {
-            tool.releases().stream()
-                    .sorted()
-                    .forEach(it -> releases.add(new ToolVersion(tool, it)));
+            tool.releases().stream().sorted().forEach(it -> releases.add(new ToolVersion(tool, it)));
         }
         var table = new TerminalTable("TOOL", "FOLDER");
         var rows = new ArrayList<Row>();
         for (var release : releases) {
             var folder = installed.contains(release) ? cache().folder(release).toString() : "";
-            rows.add(
-                    new Row(
-                            release.tool().toString(),
-                            release.version(),
-                            !folder.isEmpty(),
-                            folder));
+            rows.add(new Row(release.tool().toString(), release.version(), !folder.isEmpty(), folder));
             table.row(release.toString(), folder.isEmpty() ? "not installed" : folder);
         }
-        (asJson ? List.of(Json.write(rows)) : table.lines(run.session().terminal().width()))
+        (asJson
+                        ? List.of(Json.write(rows))
+                        : table.lines(run.session().terminal().width()))
                 .forEach(run::print);
         return ExitCodes.OK;
     }
@@ -93,9 +88,7 @@ public final class ToolsCommand implements Callable<Integer> {
                             names = "--from",
                             paramLabel = "URL|PATH",
                             defaultValue = "",
-                            description =
-                                    "A mirror, etcd's archive, or a folder with the release's"
-                                            + " files.")
+                            description = "A mirror, etcd's archive, or a folder with the release's" + " files.")
                     String from,
             @Option(names = "--yes", description = "Do not ask first.") boolean yes)
             throws InterruptedException {
@@ -105,13 +98,13 @@ public final class ToolsCommand implements Callable<Integer> {
             environment.put(ToolInstaller.CONSENT, "yes");
         }
         var installer = new ToolInstaller(environment, run.session().streams());
-        for (var release : names.stream().map(it -> ToolVersion.parse(it).toRelease()).toList()) {
+        for (var release :
+                names.stream().map(it -> ToolVersion.parse(it).toRelease()).toList()) {
             if (!cache().list().contains(release)
                     && !installer.install(
                             release,
                             isLocal ? run.session().folder().resolve(from).toString() : from)) {
-                throw LabException.refused(
-                        "%s was not downloaded: answer y, or pass --yes".formatted(release));
+                throw LabException.refused("%s was not downloaded: answer y, or pass --yes".formatted(release));
             }
             run.print(cache().folder(release).toString());
         }
@@ -122,8 +115,7 @@ public final class ToolsCommand implements Callable<Integer> {
             name = "remove",
             header = "Delete installed releases.",
             footer = {"%nExample:", "  labctl tools remove etcd@3.4"})
-    int remove(
-            @Parameters(arity = "1..*", paramLabel = "TOOL", description = TOOL) List<String> names)
+    int remove(@Parameters(arity = "1..*", paramLabel = "TOOL", description = TOOL) List<String> names)
             throws IOException {
         for (var wanted : names.stream().map(ToolVersion::parse).toList()) {
             var found = cache().find(wanted);

@@ -15,8 +15,7 @@ import turtlelab.labctl.provider.CliSession;
  */
 public final class BrowserOpener implements AutoCloseable {
     private static final String REDIRECT_PAGE =
-            "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle"
-                    + " Lab</title>";
+            "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle" + " Lab</title>";
 
     private final CliSession session;
     private Optional<Path> redirectFile = Optional.empty();
@@ -51,10 +50,7 @@ public final class BrowserOpener implements AutoCloseable {
             return Optional.of("open");
         }
         return Optional.of("xdg-open")
-                .filter(
-                        _ ->
-                                Stream.of("DISPLAY", "WAYLAND_DISPLAY")
-                                        .anyMatch(environment::containsKey))
+                .filter(_ -> Stream.of("DISPLAY", "WAYLAND_DISPLAY").anyMatch(environment::containsKey))
                 .filter(it -> HostTools.findMissing(environment, it).isEmpty());
     }
 

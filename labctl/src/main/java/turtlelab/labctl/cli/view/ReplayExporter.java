@@ -21,8 +21,7 @@ record ReplayExporter(LabOptions options) {
         var file = options.session().folder().resolve(name);
         var err = options.session().streams().err();
         if (!Files.isDirectory(file.resolveSibling("")) || Files.isDirectory(file)) {
-            throw OptionValues.invalid(
-                    "--export %s: name a file in an existing folder".formatted(name));
+            throw OptionValues.invalid("--export %s: name a file in an existing folder".formatted(name));
         }
         if (length.isPresent()) {
             err.printf("Recording for %d s …%n", length.get().toSeconds());
@@ -31,9 +30,8 @@ record ReplayExporter(LabOptions options) {
         try {
             var events = RunRecording.read(ProgressStore.recordingOf(options.folder()));
             if (events.isEmpty()) {
-                throw LabException.refused(
-                        "nothing is recorded: keep `labctl view` running while you work, or add"
-                                + " --for 1m to record now");
+                throw LabException.refused("nothing is recorded: keep `labctl view` running while you work, or add"
+                        + " --for 1m to record now");
             }
             AtomicFile.write(file, ReplayPage.render(events));
             err.printf("%s holds the run. It opens in any browser, without a network.%n", name);

@@ -82,10 +82,9 @@ final class TerminalView {
 
     /** Without a table, the cluster's summary caption is also printed as a line. */
     private static Stream<String> plainLine(TimedEvent timedEvent) {
-        var line =
-                timedEvent.event() instanceof LabEvent.Caption(var text) && !text.isEmpty()
-                        ? Optional.of(stamped(timedEvent, text))
-                        : line(timedEvent);
+        var line = timedEvent.event() instanceof LabEvent.Caption(var text) && !text.isEmpty()
+                ? Optional.of(stamped(timedEvent, text))
+                : line(timedEvent);
         return line.map(TerminalView::escape).stream();
     }
 

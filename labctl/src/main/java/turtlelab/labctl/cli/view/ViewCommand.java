@@ -25,9 +25,8 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "view",
         header = "Show the cluster live in a browser, with buttons to break and heal it.",
-        description =
-                "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an"
-                        + " hour. It may be started before the lab.",
+        description = "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an"
+                + " hour. It may be started before the lab.",
         footer = {
             "%nExamples:",
             "  labctl view",
@@ -41,7 +40,8 @@ public final class ViewCommand implements Callable<Integer> {
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin
+    private final LabOptions options = new LabOptions();
 
     @Option(names = "--terminal", description = "A live table here, instead of the page.")
     private boolean terminal;
@@ -55,8 +55,7 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description =
-                    "The address to listen on, for a tablet or a projector (default: loopback).")
+            description = "The address to listen on, for a tablet or a projector (default: loopback).")
     private @Nullable String listen;
 
     @Option(
@@ -71,16 +70,14 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--export",
             paramLabel = "FILE",
-            description =
-                    "Write what a view has recorded of this lab or lesson as one HTML file, and"
-                            + " exit. With --for, record that long first.")
+            description = "Write what a view has recorded of this lab or lesson as one HTML file, and"
+                    + " exit. With --for, record that long first.")
     private @Nullable Path export;
 
     @Override
     public Integer call() throws InterruptedException {
         if ((terminal || json) && (listen != null || port != null || (terminal && json))) {
-            throw OptionValues.invalid(
-                    "choose one: the page (--listen, --port), --terminal or --json");
+            throw OptionValues.invalid("choose one: the page (--listen, --port), --terminal or --json");
         }
         var limit = Optional.ofNullable(length).map(it -> OptionValues.duration("--for", it));
         if (export != null) {
@@ -116,9 +113,8 @@ public final class ViewCommand implements Callable<Integer> {
                 printErr("Anyone with this address can break the lab. Traffic is not encrypted.");
             }
             boolean opened = !noOpen && browser.open(server.address());
-            printErr(
-                    (opened ? "The page opens in your browser." : "Open this address in a browser.")
-                            + " Ctrl-C ends the view; the lab runs on.");
+            printErr((opened ? "The page opens in your browser." : "Open this address in a browser.")
+                    + " Ctrl-C ends the view; the lab runs on.");
             while (!view.isOver()) {
                 if (server.idleTime().compareTo(IDLE_TIMEOUT) > 0) {
                     printErr("The page has been unused for an hour.");
@@ -135,8 +131,7 @@ public final class ViewCommand implements Callable<Integer> {
             return InetAddress.getByName(name);
         } catch (UnknownHostException _) {
             throw OptionValues.invalid(
-                    "--listen %s: name an address of this machine, and the port by --port"
-                            .formatted(name));
+                    "--listen %s: name an address of this machine, and the port by --port".formatted(name));
         }
     }
 
@@ -149,8 +144,7 @@ public final class ViewCommand implements Callable<Integer> {
             }
         }
         if (port < 0 || port > MAX_PORT) {
-            throw OptionValues.invalid(
-                    "--port %d: use 1 to %d, or 0 for any".formatted(port, MAX_PORT));
+            throw OptionValues.invalid("--port %d: use 1 to %d, or 0 for any".formatted(port, MAX_PORT));
         }
         return listen(host, port, view);
     }
@@ -160,8 +154,7 @@ public final class ViewCommand implements Callable<Integer> {
             var where = new InetSocketAddress(host, port);
             return ViewServer.start(where, view);
         } catch (IOException e) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -56,8 +56,7 @@ public final class ViewSession implements AutoCloseable {
     }
 
     /** A view whose buttons are confined by this runner, if there is one. */
-    public ViewSession(
-            LabOptions options, Optional<Duration> limit, Optional<TypedCommandRunner> confined) {
+    public ViewSession(LabOptions options, Optional<Duration> limit, Optional<TypedCommandRunner> confined) {
         this.options = options;
         this.confined = confined;
         var _ = options.find(); // fail early on a bad option or a damaged record
@@ -68,12 +67,11 @@ public final class ViewSession implements AutoCloseable {
         var folder = options.folder();
         recordingFile = () -> ProgressStore.recordingOf(folder);
         recording = new RunRecording(recordingFile);
-        journal =
-                new EventJournal(
-                        wall,
-                        time,
-                        HEARTBEAT,
-                        eventLog.andThen(it -> recording.add(it, journal().view())));
+        journal = new EventJournal(
+                wall,
+                time,
+                HEARTBEAT,
+                eventLog.andThen(it -> recording.add(it, journal().view())));
         journal.restore(eventLog.read(wall.instant()));
         actions = new LabActionExecutor(journal, this::endpoint, this::run);
     }
@@ -81,11 +79,10 @@ public final class ViewSession implements AutoCloseable {
     /** Starts observing, which keeps a small machine busy for a moment. */
     public void begin() {
         var folder = options.folder();
-        var sources =
-                List.of(
-                        new LessonSource(folder, this::currentLab),
-                        new CourseSource(folder, options.session().context().programLocator()),
-                        new IncidentSource(folder));
+        var sources = List.of(
+                new LessonSource(folder, this::currentLab),
+                new CourseSource(folder, options.session().context().programLocator()),
+                new IncidentSource(folder));
         observer = Optional.of(new LabMonitor(this::currentLab, journal, time, sources));
     }
 
@@ -128,8 +125,7 @@ public final class ViewSession implements AutoCloseable {
         var print = new PrintStream(output, true, UTF_8);
         if (confined.isPresent()) {
             try {
-                return new LabActionExecutor.RunResult(
-                        confined.get().runAction(args, print), output.toString(UTF_8));
+                return new LabActionExecutor.RunResult(confined.get().runAction(args, print), output.toString(UTF_8));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return new LabActionExecutor.RunResult(ExitCodes.INTERRUPTED, "");
@@ -139,14 +135,10 @@ public final class ViewSession implements AutoCloseable {
         var environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(it -> it.matches("ETCDCTL_(ENDPOINTS|API)"));
         environment.putIfAbsent("ETCDCTL_DIAL_TIMEOUT", "5s"); // the first call loads all of gRPC
-        var quiet =
-                session.with(
-                                new StdStreams(InputStream.nullInputStream(), print, print),
-                                Terminal.none())
-                        .with(environment)
-                        .in(options.folder().path().resolveSibling(""));
-        return new LabActionExecutor.RunResult(
-                options.invoker().call(quiet, args), output.toString(UTF_8));
+        var quiet = session.with(new StdStreams(InputStream.nullInputStream(), print, print), Terminal.none())
+                .with(environment)
+                .in(options.folder().path().resolveSibling(""));
+        return new LabActionExecutor.RunResult(options.invoker().call(quiet, args), output.toString(UTF_8));
     }
 
     @Override

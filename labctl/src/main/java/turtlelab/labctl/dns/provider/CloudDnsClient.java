@@ -93,8 +93,7 @@ final class CloudDnsClient {
             for (int tries = 1; ; tries++) {
                 var response = http.send(request, BodyHandlers.ofString());
                 boolean hasFailed = response.statusCode() >= FIRST_SERVER_ERROR;
-                if (tries == MAX_ATTEMPTS
-                        || !(hasFailed || response.statusCode() == TOO_MANY_REQUESTS)) {
+                if (tries == MAX_ATTEMPTS || !(hasFailed || response.statusCode() == TOO_MANY_REQUESTS)) {
                     return result(response, harmless);
                 }
                 time.pause(retryAfter(response).orElse(BACKOFF.multipliedBy(tries)));
@@ -115,19 +114,15 @@ final class CloudDnsClient {
 
     /** The delay from Retry-After. Fails on a long delay instead of waiting silently. */
     private static Optional<Duration> retryAfter(HttpResponse<?> response) {
-        var pause =
-                response.headers()
-                        .firstValue("retry-after")
-                        .filter(it -> it.matches("[0-9]{1,9}"))
-                        .map(it -> Duration.ofSeconds(Long.parseLong(it)));
+        var pause = response.headers()
+                .firstValue("retry-after")
+                .filter(it -> it.matches("[0-9]{1,9}"))
+                .map(it -> Duration.ofSeconds(Long.parseLong(it)));
         if (pause.isPresent() && pause.get().compareTo(MAX_RETRY_AFTER) > 0) {
-            throw LabException.unavailable(
-                    "the DNS API %s: repeat the command in %d s"
-                            .formatted(
-                                    response.statusCode() == TOO_MANY_REQUESTS
-                                            ? "has had too many requests"
-                                            : "is unavailable",
-                                    pause.get().toSeconds()));
+            throw LabException.unavailable("the DNS API %s: repeat the command in %d s"
+                    .formatted(
+                            response.statusCode() == TOO_MANY_REQUESTS ? "has had too many requests" : "is unavailable",
+                            pause.get().toSeconds()));
         }
         return pause;
     }
@@ -140,12 +135,11 @@ final class CloudDnsClient {
             return body.path("result");
         }
         var request = response.request();
-        throw LabException.unavailable(
-                "the DNS API refuses %s %s: %s"
-                        .formatted(
-                                request.method(),
-                                request.uri().toString().substring(base.length()),
-                                errors.isEmpty() ? "status " + response.statusCode() : errors));
+        throw LabException.unavailable("the DNS API refuses %s %s: %s"
+                .formatted(
+                        request.method(),
+                        request.uri().toString().substring(base.length()),
+                        errors.isEmpty() ? "status " + response.statusCode() : errors));
     }
 
     private static JsonNode read(String body) {

@@ -72,9 +72,7 @@ public final class CloudDnsProvider implements DnsProvider {
         var api = new CloudDnsClient(account, time);
         var name = NodeRecords.name(domain).canonicalize();
         // A zone has at least two labels besides the root.
-        for (var above = name;
-                above.equals(name) || above.labels() > 2;
-                above = new Name(above, 1)) {
+        for (var above = name; above.equals(name) || above.labels() > 2; above = new Name(above, 1)) {
             var wanted = above.toString(true);
             for (var zone : api.get("/zones?name=" + encoded(wanted))) {
                 if (zone.path("name").asText().equals(wanted)) {
@@ -82,8 +80,7 @@ public final class CloudDnsProvider implements DnsProvider {
                 }
             }
         }
-        throw LabException.invalid(
-                "the account %s has no zone '%s' and none above it".formatted(account, domain));
+        throw LabException.invalid("the account %s has no zone '%s' and none above it".formatted(account, domain));
     }
 
     /** Those of the domain only: the rest of its zone is not the lab's. */
@@ -172,24 +169,22 @@ public final class CloudDnsProvider implements DnsProvider {
         try {
             return switch (type) {
                 case Type.A, Type.AAAA, Type.CNAME ->
-                        Optional.of(
-                                Record.fromString(
-                                        name,
-                                        type,
-                                        DClass.IN,
-                                        entry.path("ttl").asLong(),
-                                        new Tokenizer(entry.path("content").asText()),
-                                        Name.root));
+                    Optional.of(Record.fromString(
+                            name,
+                            type,
+                            DClass.IN,
+                            entry.path("ttl").asLong(),
+                            new Tokenizer(entry.path("content").asText()),
+                            Name.root));
                 case Type.SRV ->
-                        Optional.of(
-                                new SRVRecord(
-                                        name,
-                                        DClass.IN,
-                                        entry.path("ttl").asLong(),
-                                        data.path("priority").asInt(),
-                                        data.path("weight").asInt(),
-                                        data.path("port").asInt(),
-                                        NodeRecords.name(data.path("target").asText())));
+                    Optional.of(new SRVRecord(
+                            name,
+                            DClass.IN,
+                            entry.path("ttl").asLong(),
+                            data.path("priority").asInt(),
+                            data.path("weight").asInt(),
+                            data.path("port").asInt(),
+                            NodeRecords.name(data.path("target").asText())));
                 default -> Optional.empty();
             };
         } catch (TextParseException _) {

@@ -93,17 +93,11 @@ public final class Rfc2136Provider implements DnsProvider {
         }
     }
 
-    private LabException failed(
-            String what, String why, @org.jspecify.annotations.Nullable Exception cause) {
+    private LabException failed(String what, String why, @org.jspecify.annotations.Nullable Exception cause) {
         return new LabException(
                 LabException.Kind.UNAVAILABLE,
                 "the name server %s:%d %s (%s): is it `labctl dns serve --domain %s`?"
-                        .formatted(
-                                server.getHostString(),
-                                server.getPort(),
-                                what,
-                                why,
-                                zone.toString(true)),
+                        .formatted(server.getHostString(), server.getPort(), what, why, zone.toString(true)),
                 cause == null ? new IOException(why) : cause);
     }
 }

@@ -21,11 +21,7 @@ import turtlelab.labctl.fault.model.FaultKind;
  * @param wrongAddresses whether every address is replaced by an unused one
  */
 public record DnsFaults(
-        Duration delay,
-        Map<String, Duration> staleFor,
-        int dropEvery,
-        Duration latency,
-        boolean wrongAddresses) {
+        Duration delay, Map<String, Duration> staleFor, int dropEvery, Duration latency, boolean wrongAddresses) {
     public static final DnsFaults NONE = new DnsFaults(Duration.ZERO, Map.of(), 0, Duration.ZERO);
 
     public DnsFaults {
@@ -33,15 +29,15 @@ public record DnsFaults(
     }
 
     /** Faults without wrong addresses. */
-    public DnsFaults(
-            Duration delay, Map<String, Duration> staleFor, int dropEvery, Duration latency) {
+    public DnsFaults(Duration delay, Map<String, Duration> staleFor, int dropEvery, Duration latency) {
         this(delay, staleFor, dropEvery, latency, false);
     }
 
     /** Adds a lab's DNS faults to these. */
     public DnsFaults combinedWith(EffectiveFaults faults) {
-        long extraMillis =
-                faults.of(FaultKind.DNS_SLOW).mapToLong(it -> (long) it.dose().amount()).sum();
+        long extraMillis = faults.of(FaultKind.DNS_SLOW)
+                .mapToLong(it -> (long) it.dose().amount())
+                .sum();
         boolean silent = faults.of(FaultKind.DNS_MISSING).findAny().isPresent();
         return new DnsFaults(
                 delay,
@@ -66,11 +62,7 @@ public record DnsFaults(
                 }
                 if (it instanceof ARecord) {
                     response.addRecord(
-                            new ARecord(
-                                    it.getName(),
-                                    it.getDClass(),
-                                    1,
-                                    InetAddress.ofLiteral("127.255.255.254")),
+                            new ARecord(it.getName(), it.getDClass(), 1, InetAddress.ofLiteral("127.255.255.254")),
                             section);
                 }
             }

@@ -73,9 +73,7 @@ public final class DnsRequestHandler {
         if (requested != null) {
             int highBitsOfCode = requested.getVersion() == 0 ? 0 : Rcode.BADVERS >> 4;
             int flags = requested.getFlags() & ExtendedFlags.DO;
-            response.addRecord(
-                    new OPTRecord(EDNS_PAYLOAD_BYTES, highBitsOfCode, 0, flags),
-                    Section.ADDITIONAL);
+            response.addRecord(new OPTRecord(EDNS_PAYLOAD_BYTES, highBitsOfCode, 0, flags), Section.ADDITIONAL);
         }
     }
 
@@ -88,7 +86,9 @@ public final class DnsRequestHandler {
         var name = question.getName();
         for (int links = 0; links < MAX_CNAME_CHAIN; links++) {
             var here = at(name, records);
-            var found = here.stream().filter(it -> matchesType(it, question.getType())).toList();
+            var found = here.stream()
+                    .filter(it -> matchesType(it, question.getType()))
+                    .toList();
             found.forEach(record -> response.addRecord(record, Section.ANSWER));
             var alias = here.stream().filter(it -> it.getType() == Type.CNAME).findFirst();
             if (!found.isEmpty() || alias.isEmpty()) {
@@ -169,15 +169,14 @@ public final class DnsRequestHandler {
     private static int prerequisiteCode(Record condition, List<Record> records) {
         var here = at(condition.getName(), records);
         boolean any = condition.getType() == Type.ANY;
-        var found =
-                any
-                        ? here
-                        : here.stream().filter(it -> matchesType(it, condition.getType())).toList();
+        var found = any
+                ? here
+                : here.stream()
+                        .filter(it -> matchesType(it, condition.getType()))
+                        .toList();
         return switch (condition.getDClass()) {
-            case DClass.ANY ->
-                    !found.isEmpty() ? Rcode.NOERROR : any ? Rcode.NXDOMAIN : Rcode.NXRRSET;
-            case DClass.NONE ->
-                    found.isEmpty() ? Rcode.NOERROR : any ? Rcode.YXDOMAIN : Rcode.YXRRSET;
+            case DClass.ANY -> !found.isEmpty() ? Rcode.NOERROR : any ? Rcode.NXDOMAIN : Rcode.NXRRSET;
+            case DClass.NONE -> found.isEmpty() ? Rcode.NOERROR : any ? Rcode.YXDOMAIN : Rcode.YXRRSET;
             default -> found.contains(condition) ? Rcode.NOERROR : Rcode.NXRRSET;
         };
     }

@@ -50,10 +50,9 @@ public final class DnsServer implements AutoCloseable {
     private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
     private final Semaphore delayPermits = new Semaphore(MAX_DELAYED_RESPONSES);
     private final AtomicLong requests = new AtomicLong();
-    private final List<Thread> listeners =
-            List.of(
-                    Thread.ofPlatform().daemon().name("dns-udp").unstarted(this::receive),
-                    Thread.ofPlatform().daemon().name("dns-tcp").unstarted(this::accept));
+    private final List<Thread> listeners = List.of(
+            Thread.ofPlatform().daemon().name("dns-udp").unstarted(this::receive),
+            Thread.ofPlatform().daemon().name("dns-tcp").unstarted(this::accept));
 
     /** Open TCP connections; they are closed with the server. */
     private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
@@ -72,8 +71,7 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /** Starts a server with fixed faults. */
-    public static DnsServer open(
-            InetSocketAddress address, DnsZone zone, DnsFaults faults, Clock time) {
+    public static DnsServer open(InetSocketAddress address, DnsZone zone, DnsFaults faults, Clock time) {
         return open(address, zone, () -> faults, time);
     }
 
@@ -82,8 +80,7 @@ public final class DnsServer implements AutoCloseable {
      *
      * @throws LabException if a port cannot be bound
      */
-    public static DnsServer open(
-            InetSocketAddress address, DnsZone zone, Supplier<DnsFaults> faults, Clock time) {
+    public static DnsServer open(InetSocketAddress address, DnsZone zone, Supplier<DnsFaults> faults, Clock time) {
         try {
             var tcp = new ServerSocket();
             tcp.setReuseAddress(true);
@@ -102,8 +99,7 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    private static DatagramSocket udp(InetSocketAddress address, ServerSocket tcp)
-            throws IOException {
+    private static DatagramSocket udp(InetSocketAddress address, ServerSocket tcp) throws IOException {
         try {
             return new DatagramSocket(address);
         } catch (IOException e) {
@@ -167,9 +163,7 @@ public final class DnsServer implements AutoCloseable {
     /** The largest UDP payload that the client accepts. */
     private static int maxPayload(@org.jspecify.annotations.Nullable Message request) {
         var edns = request == null ? null : request.getOPT();
-        return edns == null
-                ? PLAIN_DATAGRAM
-                : Math.clamp(edns.getPayloadSize(), PLAIN_DATAGRAM, MAX_DATAGRAM);
+        return edns == null ? PLAIN_DATAGRAM : Math.clamp(edns.getPayloadSize(), PLAIN_DATAGRAM, MAX_DATAGRAM);
     }
 
     private Message respond(Message request, InetAddress client) {
@@ -246,8 +240,7 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void respond(Message request, InetAddress client, DataOutputStream out)
-            throws IOException {
+    private void respond(Message request, InetAddress client, DataOutputStream out) throws IOException {
         var question = request.getQuestion();
         var response = respond(request, client);
         if (question == null

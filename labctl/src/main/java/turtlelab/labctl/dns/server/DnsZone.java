@@ -86,14 +86,9 @@ public final class DnsZone {
      */
     public synchronized void remove(Record pattern, boolean hasData) {
         var records = new ArrayList<>(versions.getLast().records());
-        records.removeIf(
-                record ->
-                        record.getName().equals(pattern.getName())
-                                && (pattern.getType() == Type.ANY
-                                        || record.getType() == pattern.getType())
-                                && (!hasData
-                                        || record.rdataToString()
-                                                .equalsIgnoreCase(pattern.rdataToString())));
+        records.removeIf(record -> record.getName().equals(pattern.getName())
+                && (pattern.getType() == Type.ANY || record.getType() == pattern.getType())
+                && (!hasData || record.rdataToString().equalsIgnoreCase(pattern.rdataToString())));
         addVersion(records);
     }
 
@@ -103,8 +98,7 @@ public final class DnsZone {
         }
         var now = time.nanos();
         versions.add(new Version(now, versions.getLast().serial() + 1, List.copyOf(records)));
-        while (versions.size() > 2
-                && now - versions.getFirst().sinceNanos() > HISTORY_RETENTION.toNanos()) {
+        while (versions.size() > 2 && now - versions.getFirst().sinceNanos() > HISTORY_RETENTION.toNanos()) {
             versions.remove();
         }
     }

@@ -16,12 +16,10 @@ import turtlelab.labctl.lab.LiveLab;
  * A collector of everything that a bug report needs, without secrets. Its sections are collected
  * concurrently under one deadline; one that fails says so and leaves the others complete.
  */
-public record BugReport(
-        Path labFile, LabFolder state, Map<String, String> environment, String labctlVersion) {
+public record BugReport(Path labFile, LabFolder state, Map<String, String> environment, String labctlVersion) {
 
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
-    private static final String HEADER =
-            """
+    private static final String HEADER = """
             Turtle Lab report
             Keys, passwords, tokens and debug records are removed. Paths and addresses are not.
             """;
@@ -39,9 +37,7 @@ public record BugReport(
                 .flatMap(section -> section.parts().stream())
                 .filter(ReportSection.Part::isSettings)
                 .forEach(part -> redactor.learn(part.text()));
-        return sections.stream()
-                .map(it -> render(it, redactor))
-                .collect(Collectors.joining("", HEADER, ""));
+        return sections.stream().map(it -> render(it, redactor)).collect(Collectors.joining("", HEADER, ""));
     }
 
     private List<ReportSection> sections(Supplier<LiveLab> lab) {
@@ -54,24 +50,22 @@ public record BugReport(
             sections.addAll(List.of(opened.summary(), opened.findings()));
             logs.addAll(0, opened.nodes());
         } catch (RuntimeException e) {
-            sections.add(
-                    new ReportSection("Lab", it -> it.add("failed: " + ReportSection.describe(e))));
+            sections.add(new ReportSection("Lab", it -> it.add("failed: " + ReportSection.describe(e))));
             logs.addFirst(files.nodeLogs());
         }
         sections.addAll(host.programs());
-        sections.addAll(
-                List.of(files.vagrant(), host.network(), host.variables(), files.configuration()));
+        sections.addAll(List.of(files.vagrant(), host.network(), host.variables(), files.configuration()));
         sections.addAll(logs);
         return sections;
     }
 
     /** Does not close the executor: that would wait for a step that ignores its interrupt. */
-    private static void collectAll(List<ReportSection> sections, Duration timeout)
-            throws InterruptedException {
-        var threads =
-                Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("report-", 0).factory());
+    private static void collectAll(List<ReportSection> sections, Duration timeout) throws InterruptedException {
+        var threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("report-", 0).factory());
         try {
-            var steps = sections.stream().map(it -> Executors.callable(it::collect)).toList();
+            var steps =
+                    sections.stream().map(it -> Executors.callable(it::collect)).toList();
             var results = threads.invokeAll(steps, timeout.toMillis(), TimeUnit.MILLISECONDS);
             for (int i = 0; i < sections.size(); i++) {
                 if (results.get(i).isCancelled()) {
@@ -86,11 +80,10 @@ public record BugReport(
     }
 
     private static String render(ReportSection section, SecretRedactor redactor) {
-        var body =
-                section.parts().stream()
-                        .map(part -> redactor.redact(part.text()).stripTrailing())
-                        .filter(text -> !text.isEmpty())
-                        .collect(Collectors.joining("\n"));
+        var body = section.parts().stream()
+                .map(part -> redactor.redact(part.text()).stripTrailing())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("\n"));
         return "\n== %s ==\n%s\n".formatted(section.title(), body.isEmpty() ? "none" : body);
     }
 }

@@ -16,14 +16,12 @@ import turtlelab.labctl.lab.LabFolder;
 record FileSections(Path labFile, LabFolder state) {
 
     ReportSection configuration() {
-        return new ReportSection(
-                "Configuration",
-                section -> {
-                    section.addSettingsFile(labFile);
-                    section.addSettingsFile(nearest("cloud.yaml"));
-                    Stream.of("lab.json", "containers", "namespaces")
-                            .forEach(name -> section.addSettingsFile(state.path().resolve(name)));
-                });
+        return new ReportSection("Configuration", section -> {
+            section.addSettingsFile(labFile);
+            section.addSettingsFile(nearest("cloud.yaml"));
+            Stream.of("lab.json", "containers", "namespaces")
+                    .forEach(name -> section.addSettingsFile(state.path().resolve(name)));
+        });
     }
 
     ReportSection vagrant() {
@@ -37,9 +35,7 @@ record FileSections(Path labFile, LabFolder state) {
         for (var machine : list(project.resolve(".vagrant/machines"))) {
             for (var provider : list(machine)) {
                 var status = Files.exists(provider.resolve("id")) ? "created" : "not created";
-                section.add(
-                        "%s: provider %s, %s"
-                                .formatted(machine.getFileName(), provider.getFileName(), status));
+                section.add("%s: provider %s, %s".formatted(machine.getFileName(), provider.getFileName(), status));
                 section.addSettingsFile(provider.resolve("box_meta"));
                 section.addSettingsFile(provider.resolve("endpoints.json"));
             }
@@ -48,35 +44,27 @@ record FileSections(Path labFile, LabFolder state) {
 
     ReportSection faultDaemon() {
         var daemon = new FaultDaemonProcess(state);
-        return new ReportSection(
-                "Fault daemon",
-                section -> {
-                    section.addSettingsFile(daemon.path().resolve("faults.json"));
-                    section.addLogFile(daemon.log());
-                });
+        return new ReportSection("Fault daemon", section -> {
+            section.addSettingsFile(daemon.path().resolve("faults.json"));
+            section.addLogFile(daemon.log());
+        });
     }
 
     /** The output of starts on machines, which is here even while they are down. */
     ReportSection startLogs() {
         return new ReportSection(
                 "Start logs",
-                section ->
-                        list(state.path()).stream()
-                                .filter(it -> it.toString().endsWith(".log"))
-                                .forEach(section::addLogFile));
+                section -> list(state.path()).stream()
+                        .filter(it -> it.toString().endsWith(".log"))
+                        .forEach(section::addLogFile));
     }
 
     /** The logs of nodes on this host, for a lab whose driver cannot be asked. */
     ReportSection nodeLogs() {
         return new ReportSection(
                 "Node logs",
-                section ->
-                        list(state.path())
-                                .forEach(
-                                        home ->
-                                                section.addLogFile(
-                                                        home.resolve(
-                                                                home.getFileName() + ".log"))));
+                section -> list(state.path())
+                        .forEach(home -> section.addLogFile(home.resolve(home.getFileName() + ".log"))));
     }
 
     /** The file of this name beside the lab's file or above; it need not exist. */

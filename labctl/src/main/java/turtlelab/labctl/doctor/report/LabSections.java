@@ -13,14 +13,13 @@ import turtlelab.labctl.lab.LiveLab;
 /** The sections of a report about a lab that could be opened, whether or not it exists yet. */
 record LabSections(LiveLab lab, Map<String, String> environment) {
 
-    private static final ShellCommand MACHINE_FACTS =
-            ShellCommand.of(
-                    "/bin/sh",
-                    "-c",
-                    "PATH=$PATH:/usr/sbin:/sbin; grep ^PRETTY_NAME= /etc/os-release; uname -rm;"
-                        + " date -u; getenforce 2>/dev/null; grep -E '^(Mem|Swap)' /proc/meminfo;"
-                        + " df -h /; echo firewalld: $(systemctl is-active firewalld); ip -4 -brief"
-                        + " address; ip -4 route");
+    private static final ShellCommand MACHINE_FACTS = ShellCommand.of(
+            "/bin/sh",
+            "-c",
+            "PATH=$PATH:/usr/sbin:/sbin; grep ^PRETTY_NAME= /etc/os-release; uname -rm;"
+                    + " date -u; getenforce 2>/dev/null; grep -E '^(Mem|Swap)' /proc/meminfo;"
+                    + " df -h /; echo firewalld: $(systemctl is-active firewalld); ip -4 -brief"
+                    + " address; ip -4 route");
 
     ReportSection summary() {
         return new ReportSection("Lab", this::addSummary);
@@ -28,14 +27,12 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
 
     private void addSummary(ReportSection section) {
         var config = lab.lab();
-        section.add(
-                "state: %s%s".formatted(lab.folder().path(), exists() ? "" : " (no lab exists)"));
+        section.add("state: %s%s".formatted(lab.folder().path(), exists() ? "" : " (no lab exists)"));
         section.add("driver: %s, engine: %s".formatted(config.driver(), config.engine()));
         section.add("configured box: " + config.box());
         for (var node : config.nodes()) {
             var urls = lab.urls(node);
-            section.add(
-                    "%s: clients %s, peers %s".formatted(node.name(), urls.client(), urls.peer()));
+            section.add("%s: clients %s, peers %s".formatted(node.name(), urls.client(), urls.peer()));
         }
         if (exists()) {
             section.add("endpoints from this host: " + lab.endpoints());
@@ -47,14 +44,11 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
     }
 
     ReportSection findings() {
-        return new ReportSection(
-                "Findings",
-                section -> {
-                    for (var check : new Doctor(lab, environment).checks()) {
-                        section.attempt(
-                                () -> check.get().forEach(it -> section.add(Doctor.format(it))));
-                    }
-                });
+        return new ReportSection("Findings", section -> {
+            for (var check : new Doctor(lab, environment).checks()) {
+                section.attempt(() -> check.get().forEach(it -> section.add(Doctor.format(it))));
+            }
+        });
     }
 
     List<ReportSection> nodes() {

@@ -15,8 +15,7 @@ final class LogExcerpt {
             Pattern.compile("\\] (DEBUG|TRACE) |\"level\":\"(?i:debug|trace)\"|\\d [DT] \\| ");
 
     private static final Pattern STACK_TRACE =
-            Pattern.compile(
-                    "^\\s*(at |\\.\\.\\. |Caused by: |Suppressed: |[\\w.$]+(Exception|Error)\\b)");
+            Pattern.compile("^\\s*(at |\\.\\.\\. |Caused by: |Suppressed: |[\\w.$]+(Exception|Error)\\b)");
 
     private LogExcerpt() {}
 
@@ -25,15 +24,15 @@ final class LogExcerpt {
         int omitted = 0;
         boolean inDebug = false;
         for (var line : log.lines().toList()) {
-            inDebug = DEBUG.matcher(line).find() || (inDebug && STACK_TRACE.matcher(line).find());
+            inDebug = DEBUG.matcher(line).find()
+                    || (inDebug && STACK_TRACE.matcher(line).find());
             if (inDebug) {
                 omitted++;
             } else {
                 kept.add(line);
             }
         }
-        var end =
-                String.join("\n", kept.subList(Math.max(0, kept.size() - MAX_LINES), kept.size()));
+        var end = String.join("\n", kept.subList(Math.max(0, kept.size() - MAX_LINES), kept.size()));
         return omitted == 0 ? end : end + "\n(debug lines omitted: " + omitted + ")";
     }
 }

@@ -21,14 +21,12 @@ public record ReportFile(Path path) {
     public static ReportFile in(Path folder, String requested) {
         var file = requested.isEmpty() ? unused(folder) : folder.resolve(requested);
         if (exists(file)) {
-            throw LabException.invalid(
-                    "%s exists: remove it, or name another file".formatted(file));
+            throw LabException.invalid("%s exists: remove it, or name another file".formatted(file));
         }
         var parent = file.toAbsolutePath().resolveSibling("");
         if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
             throw LabException.invalid(
-                    "cannot write to %s: name another file, as in --report /tmp/report.txt"
-                            .formatted(parent));
+                    "cannot write to %s: name another file, as in --report /tmp/report.txt".formatted(parent));
         }
         return new ReportFile(file.toAbsolutePath().normalize());
     }

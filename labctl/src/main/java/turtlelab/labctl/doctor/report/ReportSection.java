@@ -61,9 +61,7 @@ final class ReportSection {
     }
 
     static String describe(RuntimeException failure) {
-        return failure instanceof LabException
-                ? String.valueOf(failure.getMessage())
-                : failure.toString();
+        return failure instanceof LabException ? String.valueOf(failure.getMessage()) : failure.toString();
     }
 
     void add(String text) {

@@ -34,46 +34,37 @@ final class SecretRedactor {
     private static final String SEPARATOR = "[\\\\\"']{0,4}[ \\t]*[:=]";
 
     private static final Pattern NAMED =
-            Pattern.compile(
-                    "(?i)(?:(?:%s|%s)%s|--(?:[\\w-]{0,40}(?:password|token|secret)|user|key) )(.*)"
-                            .formatted(SECRET_NAME, DATA_NAME, SEPARATOR));
+            Pattern.compile("(?i)(?:(?:%s|%s)%s|--(?:[\\w-]{0,40}(?:password|token|secret)|user|key) )(.*)"
+                    .formatted(SECRET_NAME, DATA_NAME, SEPARATOR));
 
     /** Also a key whose end is cut off. */
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*?(?:-----END [A-Z ]*-----|\\z)");
 
     /** Group 1 of each is the secret. */
-    private static final List<Pattern> SHAPES =
-            Stream.of(
-                            "://(\\S+)@", // a URL's user and password
-                            "(?i)proxy=(?!\\w+://)(\\S+)@",
-                            "://[^\\s?]+\\?([^\\s\"']+)", // a signed URL's query
-                            "://\\S+?/([0-9a-f]{32,})\\b", // a discovery token
-                            "(?i)\\b(?:Bearer|Basic) ([\\w.~+/=-]{8,})",
-                            "\\b(eyJ[\\w-]{8,}\\.[\\w.-]+)", // a JWT
-                            "\\b(A[KS]IA[A-Z0-9]{16})\\b",
-                            "^\\s*([A-Za-z0-9+/]{60,}={0,2})\\s*$", // a key without its first line
-                            "/v2/keys(/\\S+)",
-                            "Path:\\\\?\"(/1/.*)") // a v2 key in etcd's log
-                    .map(Pattern::compile)
-                    .toList();
+    private static final List<Pattern> SHAPES = Stream.of(
+                    "://(\\S+)@", // a URL's user and password
+                    "(?i)proxy=(?!\\w+://)(\\S+)@",
+                    "://[^\\s?]+\\?([^\\s\"']+)", // a signed URL's query
+                    "://\\S+?/([0-9a-f]{32,})\\b", // a discovery token
+                    "(?i)\\b(?:Bearer|Basic) ([\\w.~+/=-]{8,})",
+                    "\\b(eyJ[\\w-]{8,}\\.[\\w.-]+)", // a JWT
+                    "\\b(A[KS]IA[A-Z0-9]{16})\\b",
+                    "^\\s*([A-Za-z0-9+/]{60,}={0,2})\\s*$", // a key without its first line
+                    "/v2/keys(/\\S+)",
+                    "Path:\\\\?\"(/1/.*)") // a v2 key in etcd's log
+            .map(Pattern::compile)
+            .toList();
 
     /** Longest first, since one may contain another. */
     private final Set<String> learned =
-            new TreeSet<>(
-                    Comparator.comparingInt(String::length)
-                            .reversed()
-                            .thenComparing(Comparator.naturalOrder()));
+            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /** Remembers the secret values of these settings, to remove them where they have no name. */
     void learn(String settings) {
         for (var line : settings.lines().map(SecretRedactor::shorten).toList()) {
             NAMED.matcher(line).results().map(it -> it.group(1)).forEach(this::learnValue);
-            SHAPES.getFirst()
-                    .matcher(line)
-                    .results()
-                    .map(it -> it.group(1))
-                    .forEach(this::learnValue);
+            SHAPES.getFirst().matcher(line).results().map(it -> it.group(1)).forEach(this::learnValue);
         }
     }
 
@@ -96,16 +87,10 @@ final class SecretRedactor {
                 continue;
             }
             var named = NAMED.matcher(line);
-            boolean isSecret =
-                    named.find() && !named.group(1).matches("[\\s\"]*(true|false)[\\s\",]*");
-            boolean startsLine =
-                    isSecret
-                            && line.substring(0, named.start(1))
-                                    .matches("[\\s\"'-]*[\\w.-]+[\"' ]*:");
+            boolean isSecret = named.find() && !named.group(1).matches("[\\s\"]*(true|false)[\\s\",]*");
+            boolean startsLine = isSecret && line.substring(0, named.start(1)).matches("[\\s\"'-]*[\\w.-]+[\"' ]*:");
             secretIndent = startsLine ? indent : Integer.MAX_VALUE;
-            lines.add(
-                    redactUnnamed(
-                            isSecret ? line.substring(0, named.start(1)) + " " + MARK : line));
+            lines.add(redactUnnamed(isSecret ? line.substring(0, named.start(1)) + " " + MARK : line));
         }
         return String.join("\n", lines);
     }
@@ -124,8 +109,7 @@ final class SecretRedactor {
     private static String withoutGroup(MatchResult match) {
         var text = match.group();
         var before = text.substring(0, match.start(1) - match.start());
-        return Matcher.quoteReplacement(
-                before + MARK + text.substring(match.end(1) - match.start()));
+        return Matcher.quoteReplacement(before + MARK + text.substring(match.end(1) - match.start()));
     }
 
     /** Cuts between words, since half a secret has no shape. */

@@ -13,8 +13,7 @@ final class CapabilityCheck {
         var driver = lab.driver();
         if (!driver.capabilities().contains(capability)) {
             throw LabException.refused(
-                    "the driver '%s' cannot do this (it can: %s)"
-                            .formatted(driver.name(), driver.capabilities()));
+                    "the driver '%s' cannot do this (it can: %s)".formatted(driver.name(), driver.capabilities()));
         }
     }
 }

@@ -12,6 +12,5 @@ public interface FaultAction {
     FaultAction NONE = (_, _, _) -> {};
 
     /** Returns once the nodes are affected. */
-    void inject(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress)
-            throws InterruptedException, IOException;
+    void inject(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress) throws InterruptedException, IOException;
 }

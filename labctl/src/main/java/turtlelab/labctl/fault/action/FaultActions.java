@@ -16,54 +16,45 @@ public final class FaultActions {
 
     public static final FaultAction KILL = (lab, nodes, _) -> kill(lab, nodes);
 
-    public static final FaultAction CUT_POWER =
-            (lab, nodes, _) -> {
-                InParallel.forEach(nodes, node -> dropUnsyncedWrites(lab, node));
-                kill(lab, nodes);
-            };
+    public static final FaultAction CUT_POWER = (lab, nodes, _) -> {
+        InParallel.forEach(nodes, node -> dropUnsyncedWrites(lab, node));
+        kill(lab, nodes);
+    };
 
-    public static final FaultAction PAUSE =
-            (lab, nodes, _) -> {
-                for (var node : nodes) {
-                    new PauseFault(lab, node).inject();
-                }
-            };
+    public static final FaultAction PAUSE = (lab, nodes, _) -> {
+        for (var node : nodes) {
+            new PauseFault(lab, node).inject();
+        }
+    };
 
-    public static final FaultAction WIPE =
-            (lab, nodes, _) -> {
-                kill(lab, nodes);
-                for (var node : nodes) {
-                    lab.driver()
-                            .shell(node)
-                            .expect(
-                                    ShellCommand.of(
-                                            "rm",
-                                            "-rf",
-                                            data(lab, node).resolve("member").toString()));
-                }
-            };
+    public static final FaultAction WIPE = (lab, nodes, _) -> {
+        kill(lab, nodes);
+        for (var node : nodes) {
+            lab.driver()
+                    .shell(node)
+                    .expect(ShellCommand.of(
+                            "rm", "-rf", data(lab, node).resolve("member").toString()));
+        }
+    };
 
-    public static final FaultAction CORRUPT_WAL =
-            (lab, nodes, _) -> {
-                kill(lab, nodes);
-                for (var node : nodes) {
-                    new WalCorruptor(data(lab, node)).flipByte();
-                }
-            };
+    public static final FaultAction CORRUPT_WAL = (lab, nodes, _) -> {
+        kill(lab, nodes);
+        for (var node : nodes) {
+            new WalCorruptor(data(lab, node)).flipByte();
+        }
+    };
 
-    public static final FaultAction TRUNCATE_WAL =
-            (lab, nodes, _) -> {
-                kill(lab, nodes);
-                for (var node : nodes) {
-                    new WalCorruptor(data(lab, node)).cutTail();
-                }
-            };
+    public static final FaultAction TRUNCATE_WAL = (lab, nodes, _) -> {
+        kill(lab, nodes);
+        for (var node : nodes) {
+            new WalCorruptor(data(lab, node)).cutTail();
+        }
+    };
 
-    public static final FaultAction REMOVE_MEMBER =
-            (lab, nodes, progress) -> {
-                new ReplaceAction(lab, progress, startTimeout(lab)).removeMembers(nodes);
-                kill(lab, nodes);
-            };
+    public static final FaultAction REMOVE_MEMBER = (lab, nodes, progress) -> {
+        new ReplaceAction(lab, progress, startTimeout(lab)).removeMembers(nodes);
+        kill(lab, nodes);
+    };
 
     public static final FaultAction MOVE_LEADER = (lab, _, _) -> new LeaderTransfer(lab).inject();
 

@@ -36,26 +36,21 @@ record LeaderTransfer(LiveLab lab) {
             lab.time().pause(RETRY_INTERVAL);
             status = probe.probeRoles();
         } while (!deadline.isOver());
-        throw LabException.unhealthy(
-                "leadership was not transferred (%s): see `labctl status`".formatted(problem));
+        throw LabException.unhealthy("leadership was not transferred (%s): see `labctl status`".formatted(problem));
     }
 
     /** Returns what to report if the leader stays. */
     private String transfer(NodeReport leader, LabStatus status) {
-        var voters =
-                status.reports().stream()
-                        .flatMap(it -> it.status().stream())
-                        .filter(it -> !it.isLearner())
-                        .map(NodeStatus::memberId)
-                        .sorted()
-                        .toList();
+        var voters = status.reports().stream()
+                .flatMap(it -> it.status().stream())
+                .filter(it -> !it.isLearner())
+                .map(NodeStatus::memberId)
+                .sorted()
+                .toList();
         if (voters.size() == 1) {
             return "no other voter responds";
         }
-        long next =
-                voters.get(
-                        (voters.indexOf(leader.status().orElseThrow().memberId()) + 1)
-                                % voters.size());
+        long next = voters.get((voters.indexOf(leader.status().orElseThrow().memberId()) + 1) % voters.size());
         var result = lab.client(leader.node()).update(it -> it.transferLeadership(next));
         return result instanceof NodeResult.Failure<Boolean>(var why) ? why : "it came back";
     }

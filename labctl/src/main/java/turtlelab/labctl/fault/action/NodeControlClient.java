@@ -17,9 +17,7 @@ public record NodeControlClient(LiveLab lab, NodeSpec node) {
             if (lab.hasLocalFiles(node)) {
                 new LabSocket(data).send(request);
             } else {
-                lab.driver()
-                        .shell(node)
-                        .expect(ShellCommand.of("turtled", "lab-switch", data.toString(), request));
+                lab.driver().shell(node).expect(ShellCommand.of("turtled", "lab-switch", data.toString(), request));
             }
         } catch (IOException | CommandFailedException e) {
             throw new LabException(

@@ -33,15 +33,16 @@ public record PauseFault(LiveLab lab, NodeSpec node) {
         if (!lab.signal(node, signal)) {
             return;
         }
-        boolean done =
-                Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, () -> isGoneOr(paused));
+        boolean done = Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, () -> isGoneOr(paused));
         if (!done) {
-            throw LabException.unavailable(
-                    "%s did not react to SIG%s".formatted(node.name(), signal));
+            throw LabException.unavailable("%s did not react to SIG%s".formatted(node.name(), signal));
         }
     }
 
     private boolean isGoneOr(boolean paused) {
-        return lab.process(node).map(NodeProcess::paused).filter(it -> it != paused).isEmpty();
+        return lab.process(node)
+                .map(NodeProcess::paused)
+                .filter(it -> it != paused)
+                .isEmpty();
     }
 }

@@ -38,11 +38,10 @@ record WalCorruptor(Path data) {
     private RandomAccessFile newest() throws IOException {
         var folder = data.resolve("member/wal");
         try (var files = Files.list(folder)) {
-            var file =
-                    files.filter(it -> it.toString().endsWith(".wal"))
-                            .max(Comparator.naturalOrder());
+            var file = files.filter(it -> it.toString().endsWith(".wal")).max(Comparator.naturalOrder());
             return new RandomAccessFile(
-                    file.orElseThrow(() -> new NoSuchFileException(folder + "/*.wal")).toFile(),
+                    file.orElseThrow(() -> new NoSuchFileException(folder + "/*.wal"))
+                            .toFile(),
                     "rw");
         }
     }

@@ -27,8 +27,7 @@ final class ClientRelayManager {
     private final MessageHoldQueue holdQueue;
 
     /** Apart from the nodes' table, since no firewall sees these links. */
-    private final LinkFaultTable faultTable =
-            new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
+    private final LinkFaultTable faultTable = new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
 
     private final Map<ClientEndpoints.Endpoint, Relay> open = new HashMap<>();
     private final ResetSchedule resets = new ResetSchedule();
@@ -44,21 +43,22 @@ final class ClientRelayManager {
         faultTable.set(effective.linkFaults());
         var due = resets.takeDue(effective);
         open.values().forEach(it -> it.reset(due));
-        for (var gone : open.keySet().stream().filter(it -> !wanted.contains(it)).toList()) {
+        for (var gone :
+                open.keySet().stream().filter(it -> !wanted.contains(it)).toList()) {
             var relay = Objects.requireNonNull(open.remove(gone));
             relay.close();
             relay.reset(List.of(link(gone)));
         }
         for (var node : lab.lab().nodes()) {
-            var own = wanted.stream().filter(it -> it.node().equals(node.name())).toList();
+            var own =
+                    wanted.stream().filter(it -> it.node().equals(node.name())).toList();
             if (!own.isEmpty()) {
                 reconcile(clients, node, own);
             }
         }
     }
 
-    private void reconcile(
-            ClientEndpoints clients, NodeSpec node, List<ClientEndpoints.Endpoint> endpoints)
+    private void reconcile(ClientEndpoints clients, NodeSpec node, List<ClientEndpoints.Endpoint> endpoints)
             throws IOException {
         var lab = clients.lab();
         boolean isDead = !lab.driver().hasInstalledDaemon() && lab.process(node).isEmpty();
@@ -78,8 +78,7 @@ final class ClientRelayManager {
         }
     }
 
-    private Relay listen(ClientEndpoints clients, NodeSpec node, ClientEndpoints.Endpoint endpoint)
-            throws IOException {
+    private Relay listen(ClientEndpoints clients, NodeSpec node, ClientEndpoints.Endpoint endpoint) throws IOException {
         var address = clients.address(node, endpoint.port());
         var socket = ServerSocketChannel.open(StandardProtocolFamily.INET);
         try {
@@ -91,8 +90,7 @@ final class ClientRelayManager {
                             .formatted(address, endpoint.client(), IoErrors.describe(e)),
                     e);
         }
-        return new Relay(
-                socket, clients.upstream(node), _ -> link(endpoint), faultTable, holdQueue);
+        return new Relay(socket, clients.upstream(node), _ -> link(endpoint), faultTable, holdQueue);
     }
 
     private static RelayLink link(ClientEndpoints.Endpoint endpoint) {

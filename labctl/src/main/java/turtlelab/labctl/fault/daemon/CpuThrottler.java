@@ -27,11 +27,7 @@ final class CpuThrottler {
             if (pausedShare(node) > 0) {
                 threads.computeIfAbsent(
                         node,
-                        _ ->
-                                Thread.ofPlatform()
-                                        .daemon()
-                                        .name("cpu-throttle")
-                                        .start(() -> throttle(lab, node)));
+                        _ -> Thread.ofPlatform().daemon().name("cpu-throttle").start(() -> throttle(lab, node)));
             }
         }
     }
@@ -44,8 +40,7 @@ final class CpuThrottler {
                 signal(lab, node, Signal.CONT);
                 lab.time().pause(Duration.ofMillis(Math.round((1 - share) * PERIOD_MILLIS)));
             }
-        } catch (InterruptedException
-                | LabException _) { // the next reconciliation restarts the thread
+        } catch (InterruptedException | LabException _) { // the next reconciliation restarts the thread
             return;
         }
     }
@@ -55,10 +50,9 @@ final class CpuThrottler {
     }
 
     private synchronized void signal(LiveLab lab, NodeSpec node, Signal signal) {
-        boolean wanted =
-                signal == Signal.STOP
-                        ? pausedShare(node) > 0
-                        : !faults.nodes(FaultKind.PAUSE::equals).contains(node.name());
+        boolean wanted = signal == Signal.STOP
+                ? pausedShare(node) > 0
+                : !faults.nodes(FaultKind.PAUSE::equals).contains(node.name());
         if (wanted) {
             lab.signal(node, signal);
         }

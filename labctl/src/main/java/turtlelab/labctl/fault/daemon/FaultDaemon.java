@@ -46,9 +46,7 @@ public final class FaultDaemon {
     private FaultDaemon(LiveLab lab) {
         this.lab = lab;
         var holdQueue =
-                new MessageHoldQueue(
-                        lab.faultDaemon().clock(),
-                        new TrafficObserver(Clock.SYSTEM, FaultStore::now));
+                new MessageHoldQueue(lab.faultDaemon().clock(), new TrafficObserver(Clock.SYSTEM, FaultStore::now));
         relayManager = new RelayManager(processes, holdQueue);
         clientRelays = new ClientRelayManager(holdQueue);
         try {
@@ -57,11 +55,10 @@ public final class FaultDaemon {
             log(e);
         }
         var inherited = new FaultStore(lab.faultDaemon()).read().faults();
-        updaters =
-                List.of(
-                        new NodeUpdater<>(new NftablesFirewall(), inherited),
-                        new NodeUpdater<>(new NetemShaper(), inherited),
-                        new NodeUpdater<>(new NodeFaultClient(), inherited));
+        updaters = List.of(
+                new NodeUpdater<>(new NftablesFirewall(), inherited),
+                new NodeUpdater<>(new NetemShaper(), inherited),
+                new NodeUpdater<>(new NodeFaultClient(), inherited));
     }
 
     /** Runs for as long as the lab exists. */
@@ -83,8 +80,9 @@ public final class FaultDaemon {
     /** The lab's folder, even if it has been moved. */
     private static Optional<LabFolder> folder() {
         try {
-            var workingDir =
-                    Files.isSymbolicLink(WORKING_DIR) ? WORKING_DIR : Path.of("").toAbsolutePath();
+            var workingDir = Files.isSymbolicLink(WORKING_DIR)
+                    ? WORKING_DIR
+                    : Path.of("").toAbsolutePath();
             return Optional.of(new LabFolder(workingDir.toRealPath().resolve("..")))
                     .filter(LabFolder::isRecorded);
         } catch (IOException _) {
@@ -94,7 +92,8 @@ public final class FaultDaemon {
 
     private void reloadLab(LabFolder folder) {
         folder.recorded()
-                .filter(it -> !it.equals(lab.lab()) || !folder.path().equals(lab.folder().path()))
+                .filter(it -> !it.equals(lab.lab())
+                        || !folder.path().equals(lab.folder().path()))
                 .ifPresent(it -> lab = LiveLab.on(it, folder));
     }
 
@@ -107,8 +106,7 @@ public final class FaultDaemon {
         for (var node : lab.lab().nodes()) {
             try {
                 relayManager.reconcile(lab, node);
-                updaters.forEach(
-                        updater -> updater.reconcile(lab, node, processes.of(node), effective));
+                updaters.forEach(updater -> updater.reconcile(lab, node, processes.of(node), effective));
             } catch (IOException | LabException e) {
                 problems.add(node.name() + ": " + e.getMessage());
                 log(e);
@@ -116,17 +114,12 @@ public final class FaultDaemon {
         }
         try {
             clientRelays.reconcile(lab, effective);
-        } catch (IOException
-                | LabException e) { // must not keep the nodes' faults from being healed
+        } catch (IOException | LabException e) { // must not keep the nodes' faults from being healed
             log(e);
         }
-        relayManager.set(
-                effective, !state.faults().isEmpty() && new SupportedFaults(lab).hasFirewall());
+        relayManager.set(effective, !state.faults().isEmpty() && new SupportedFaults(lab).hasFirewall());
         throttler.set(lab, effective);
-        pause =
-                state.faults().isEmpty() && !relayManager.hasStartingNodes()
-                        ? IDLE_POLL_INTERVAL
-                        : POLL_INTERVAL;
+        pause = state.faults().isEmpty() && !relayManager.hasStartingNodes() ? IDLE_POLL_INTERVAL : POLL_INTERVAL;
         if (state.edition() > 0) {
             store.acknowledge(new FaultStore.Ack(state.edition(), String.join("; ", problems)));
         }

@@ -27,8 +27,7 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
      * Clients may arrive on any device. The handle distinguishes our queues from an
      * administrator's.
      */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             for device in /sys/class/net/*/ifindex; do
               device=${device%/*}; device=${device##*/}
               case $(tc qdisc show dev "$device" root) in
@@ -54,8 +53,7 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
     @Override
     public Optional<List<String>> desired(LiveLab lab, NodeSpec node, EffectiveFaults effective) {
         return hasNetem(lab)
-                ? Optional.of(commands(lab.lab(), node, effective.linkFaults()))
-                        .filter(it -> !it.isEmpty())
+                ? Optional.of(commands(lab.lab(), node, effective.linkFaults())).filter(it -> !it.isEmpty())
                 : Optional.empty();
     }
 
@@ -63,12 +61,9 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
     static List<String> commands(Lab lab, NodeSpec node, Map<RelayLink, LinkFaults> links) {
         var commands = new ArrayList<String>();
         for (var peer : lab.nodes()) {
-            var matches =
-                    Stream.of("sport", "dport")
-                            .map(
-                                    end ->
-                                            "match ip dst %s/32 match ip %s %d 0xffff"
-                                                    .formatted(peer.vm(), end, lab.ports().peer()));
+            var matches = Stream.of("sport", "dport")
+                    .map(end -> "match ip dst %s/32 match ip %s %d 0xffff"
+                            .formatted(peer.vm(), end, lab.ports().peer()));
             addQueue(
                     commands,
                     links.getOrDefault(new RelayLink(node.name(), peer.name()), LinkFaults.NONE),
@@ -76,9 +71,8 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
         }
         // netem delays only what is sent, so a response also bears the latency of its request.
         var requests = new RelayLink(RelayLink.CLIENTS, node.name());
-        var roundTrip =
-                links.getOrDefault(requests, LinkFaults.NONE)
-                        .and(links.getOrDefault(requests.reversed(), LinkFaults.NONE));
+        var roundTrip = links.getOrDefault(requests, LinkFaults.NONE)
+                .and(links.getOrDefault(requests.reversed(), LinkFaults.NONE));
         addQueue(
                 commands,
                 roundTrip,
@@ -94,26 +88,17 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
             return;
         }
         var id = "7e:%x".formatted(commands.size() + 1);
-        commands.add(
-                "class add dev $device parent 7e: classid %s htb rate 10gbit quantum 60000"
-                        .formatted(id));
+        commands.add("class add dev $device parent 7e: classid %s htb rate 10gbit quantum 60000".formatted(id));
         // With a rate, netem keeps packets in order under jitter.
-        commands.add(
-                "qdisc add dev $device parent %s netem limit 10000 delay %dms %dms rate 10gbit"
-                        .formatted(id, link.delay().toMillis(), link.jitter().toMillis()));
+        commands.add("qdisc add dev $device parent %s netem limit 10000 delay %dms %dms rate 10gbit"
+                .formatted(id, link.delay().toMillis(), link.jitter().toMillis()));
         for (var match : matches) {
-            commands.add(
-                    "filter add dev $device parent 7e: protocol ip prio 1 u32 %s flowid %s"
-                            .formatted(match, id));
+            commands.add("filter add dev $device parent 7e: protocol ip prio 1 u32 %s flowid %s".formatted(match, id));
         }
     }
 
     @Override
-    public boolean apply(
-            LiveLab lab,
-            NodeSpec node,
-            Optional<NodeProcess> daemon,
-            Optional<List<String>> wanted) {
+    public boolean apply(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<List<String>> wanted) {
         if (!hasNetem(lab)) {
             return true;
         }
@@ -121,18 +106,16 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
         var output = shell.run(script(wanted.orElse(List.of())));
         if (!output.succeeded()) {
             shell.run(script(List.of())); // tc has applied the lines before the failed one
-            throw LabException.unavailable(
-                    ("tc fails (%s): the machine needs tc and the kernel module sch_netem, which"
-                         + " `bootstrap/dependencies.sh faults` or `vagrant provision` installs")
-                            .formatted(output.err().lines().findFirst().orElse("")));
+            throw LabException.unavailable(("tc fails (%s): the machine needs tc and the kernel module sch_netem, which"
+                            + " `bootstrap/dependencies.sh faults` or `vagrant provision` installs")
+                    .formatted(output.err().lines().findFirst().orElse("")));
         }
         return true;
     }
 
     private static ShellCommand script(List<String> commands) {
         var script = SCRIPT.replace("COMMANDS", String.join("\n", commands));
-        return ShellCommand.of(
-                "/bin/sh", "-ec", commands.isEmpty() ? script : LOAD_MODULE + script);
+        return ShellCommand.of("/bin/sh", "-ec", commands.isEmpty() ? script : LOAD_MODULE + script);
     }
 
     private static boolean hasNetem(LiveLab lab) {

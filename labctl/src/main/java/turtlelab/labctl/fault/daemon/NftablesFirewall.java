@@ -40,12 +40,11 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
         var in = new StringBuilder();
         for (var peer : lab.nodes()) {
             for (var end : List.of("sport", "dport")) {
-                in.append(
-                        rule(
-                                "ip saddr %s tcp %s %d"
-                                        .formatted(peer.vm(), end, lab.ports().peer()),
-                                new RelayLink(peer.name(), node.name()),
-                                faults));
+                in.append(rule(
+                        "ip saddr %s tcp %s %d"
+                                .formatted(peer.vm(), end, lab.ports().peer()),
+                        new RelayLink(peer.name(), node.name()),
+                        faults));
             }
         }
         var clients = new RelayLink(RelayLink.CLIENTS, node.name());
@@ -53,12 +52,7 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
         var out = rule("tcp sport " + lab.ports().client(), clients.reversed(), faults);
         return in.isEmpty() && out.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "%s { %s %s }"
-                                .formatted(
-                                        TABLE,
-                                        chain("input", in.toString()),
-                                        chain("output", out)));
+                : Optional.of("%s { %s %s }".formatted(TABLE, chain("input", in.toString()), chain("output", out)));
     }
 
     private static String chain(String hook, String rules) {
@@ -81,19 +75,13 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
     }
 
     @Override
-    public boolean apply(
-            LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<String> wanted) {
-        var shell =
-                new SupportedFaults(lab).hasFirewall()
-                        ? lab.driver().firewall(node)
-                        : Optional.<Shell>empty();
-        var failed =
-                shell.map(it -> it.run(ShellCommand.of("nft", REMOVAL + wanted.orElse(""))))
-                        .filter(it -> !it.succeeded());
+    public boolean apply(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<String> wanted) {
+        var shell = new SupportedFaults(lab).hasFirewall() ? lab.driver().firewall(node) : Optional.<Shell>empty();
+        var failed = shell.map(it -> it.run(ShellCommand.of("nft", REMOVAL + wanted.orElse(""))))
+                .filter(it -> !it.succeeded());
         if (failed.isPresent()) {
-            throw LabException.unavailable(
-                    "nft fails (%s): the node's machine needs the package nftables"
-                            .formatted(failed.get().err().strip()));
+            throw LabException.unavailable("nft fails (%s): the node's machine needs the package nftables"
+                    .formatted(failed.get().err().strip()));
         }
         return true;
     }

@@ -19,13 +19,11 @@ final class NodeFaultClient implements NodeUpdater.Injector<NodeFaults> {
 
     @Override
     public Optional<NodeFaults> desired(LiveLab lab, NodeSpec node, EffectiveFaults effective) {
-        return Optional.of(effective.nodeFaults(node.name()))
-                .filter(it -> !it.equals(NodeFaults.NONE));
+        return Optional.of(effective.nodeFaults(node.name())).filter(it -> !it.equals(NodeFaults.NONE));
     }
 
     @Override
-    public boolean apply(
-            LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<NodeFaults> wanted) {
+    public boolean apply(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<NodeFaults> wanted) {
         if (daemon.isEmpty() || daemon.get().paused()) {
             return daemon.isEmpty(); // the next process starts without faults
         }

@@ -24,9 +24,8 @@ final class NodeProcessCache {
     private volatile Map<NodeSpec, NodeProcess> processes = Map.of();
     private Deadline nextRefresh = Deadline.in(Duration.ZERO, Clock.SYSTEM);
     private long version;
-    private final ConnectionOwners owners =
-            new ConnectionOwners(
-                    () -> processes.values().stream().map(NodeProcess::pid).toList(), Clock.SYSTEM);
+    private final ConnectionOwners owners = new ConnectionOwners(
+            () -> processes.values().stream().map(NodeProcess::pid).toList(), Clock.SYSTEM);
 
     void refresh(LiveLab lab, FaultStore.Contents state) {
         boolean areLocal = !lab.driver().hasInstalledDaemon();
@@ -40,12 +39,11 @@ final class NodeProcessCache {
         }
         processes = now;
         version = state.edition();
-        nextRefresh =
-                Deadline.in(
-                        areLocal && HAS_PROC
-                                ? Duration.ZERO
-                                : lab.driver().requestTimeout().dividedBy(4),
-                        lab.time());
+        nextRefresh = Deadline.in(
+                areLocal && HAS_PROC
+                        ? Duration.ZERO
+                        : lab.driver().requestTimeout().dividedBy(4),
+                lab.time());
     }
 
     private static Optional<NodeProcess> lookUp(LiveLab lab, NodeSpec node) {

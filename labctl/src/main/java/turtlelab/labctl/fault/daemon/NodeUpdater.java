@@ -44,16 +44,12 @@ final class NodeUpdater<T> {
         this.inherits = inherited.stream().anyMatch(it -> it.kind().effect() == injector.effect());
     }
 
-    void reconcile(
-            LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, EffectiveFaults effective) {
-        var now =
-                new Applied<>(daemon.map(NodeProcess::pid), injector.desired(lab, node, effective));
+    void reconcile(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, EffectiveFaults effective) {
+        var now = new Applied<>(daemon.map(NodeProcess::pid), injector.desired(lab, node, effective));
         var before = applied.get(node);
-        boolean staysHealthy =
-                now.state().isEmpty() && (before == null ? !inherits : before.state().isEmpty());
-        if (!staysHealthy
-                && !now.equals(before)
-                && injector.apply(lab, node, daemon, now.state())) {
+        boolean staysHealthy = now.state().isEmpty()
+                && (before == null ? !inherits : before.state().isEmpty());
+        if (!staysHealthy && !now.equals(before) && injector.apply(lab, node, daemon, now.state())) {
             applied.put(node, now);
         }
     }

@@ -25,9 +25,7 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
     /** Serves on the fault daemon's socket until the daemon exits. */
     static void open(FaultDaemonProcess daemon, MessageHoldQueue holdQueue) throws IOException {
         ControlSocketServer.open(
-                "relay-control",
-                new LabSocket(daemon.path()).listen(),
-                () -> new RelayControlHandler(holdQueue));
+                "relay-control", new LabSocket(daemon.path()).listen(), () -> new RelayControlHandler(holdQueue));
     }
 
     @Override
@@ -37,8 +35,7 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
         }
         try {
             return ControlConnection.encode(
-                    new RelayControlClient.Response(
-                            execute(request.split(" ", -1)), holdQueue.state()));
+                    new RelayControlClient.Response(execute(request.split(" ", -1)), holdQueue.state()));
         } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return ControlSocketServer.NOT_UNDERSTOOD;
         }
@@ -47,10 +44,8 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
     private boolean execute(String[] args) {
         switch (args[0]) {
             case RelayControlClient.STATE -> {}
-            case RelayControlClient.SET_SPEED ->
-                    holdQueue.set(ClockSpeed.valueOf(args[1]), nanos(args[2]));
-            case RelayControlClient.FAST_FORWARD ->
-                    holdQueue.fastForward(nanos(args[1]), Long.parseLong(args[2]));
+            case RelayControlClient.SET_SPEED -> holdQueue.set(ClockSpeed.valueOf(args[1]), nanos(args[2]));
+            case RelayControlClient.FAST_FORWARD -> holdQueue.fastForward(nanos(args[1]), Long.parseLong(args[2]));
             case RelayControlClient.DELIVER -> {
                 return holdQueue.deliverHeld(Long.parseLong(args[1]), args.length == 2);
             }

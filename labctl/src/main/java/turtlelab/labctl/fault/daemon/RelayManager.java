@@ -33,8 +33,7 @@ final class RelayManager {
 
     private final NodeProcessCache processes;
     private final MessageHoldQueue holdQueue;
-    private final LinkFaultTable faultTable =
-            new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
+    private final LinkFaultTable faultTable = new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
     private final Map<RelayKey, Relay> open = new HashMap<>();
     private final Set<NodeSpec> starting = new HashSet<>();
     private final ResetSchedule resets = new ResetSchedule();
@@ -51,7 +50,8 @@ final class RelayManager {
     void reconcile(LiveLab lab, NodeSpec node) throws IOException {
         for (var each = open.entrySet().iterator(); each.hasNext(); ) {
             var entry = each.next();
-            if (!entry.getValue().isOpen() || pid(entry.getKey().node()) != entry.getKey().pid()) {
+            if (!entry.getValue().isOpen()
+                    || pid(entry.getKey().node()) != entry.getKey().pid()) {
                 entry.getValue().close();
                 each.remove();
             }
@@ -92,14 +92,10 @@ final class RelayManager {
                             .formatted(host, key.port(), IoErrors.describe(e)),
                     e);
         }
-        Function<InetSocketAddress, String> caller =
-                key.port() == lab.lab().ports().client()
-                        ? _ -> RelayLink.CLIENTS
-                        : from ->
-                                processes
-                                        .ownerOf(from, front)
-                                        .map(NodeSpec::name)
-                                        .orElse(UNKNOWN_PEER);
+        Function<InetSocketAddress, String> caller = key.port()
+                        == lab.lab().ports().client()
+                ? _ -> RelayLink.CLIENTS
+                : from -> processes.ownerOf(from, front).map(NodeSpec::name).orElse(UNKNOWN_PEER);
         open.put(
                 key,
                 new Relay(
@@ -113,11 +109,10 @@ final class RelayManager {
     void set(EffectiveFaults effective, boolean firewallDrops) {
         var faults = new HashMap<>(effective.linkFaults());
         var toReset = new HashSet<>(dropped);
-        dropped =
-                faults.entrySet().stream()
-                        .filter(it -> firewallDrops && it.getValue().cut())
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet());
+        dropped = faults.entrySet().stream()
+                .filter(it -> firewallDrops && it.getValue().cut())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         // After a cut, TCP's backoff would delay the next retry by as long as the cut lasted.
         toReset.removeAll(dropped);
         if (firewallDrops) {

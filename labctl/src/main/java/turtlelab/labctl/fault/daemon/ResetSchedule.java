@@ -14,19 +14,12 @@ final class ResetSchedule {
 
     /** The links whose period has begun since the last call. */
     Set<RelayLink> takeDue(EffectiveFaults effective) {
-        var due =
-                effective
-                        .of(FaultKind.RESET)
-                        .filter(
-                                it ->
-                                        it.phase(effective.now())
-                                                != phases.getOrDefault(it.id(), -1L))
-                        .flatMap(it -> it.links().stream())
-                        .collect(Collectors.toSet());
-        phases =
-                effective
-                        .of(FaultKind.RESET)
-                        .collect(Collectors.toMap(Fault::id, it -> it.phase(effective.now())));
+        var due = effective
+                .of(FaultKind.RESET)
+                .filter(it -> it.phase(effective.now()) != phases.getOrDefault(it.id(), -1L))
+                .flatMap(it -> it.links().stream())
+                .collect(Collectors.toSet());
+        phases = effective.of(FaultKind.RESET).collect(Collectors.toMap(Fault::id, it -> it.phase(effective.now())));
         return due;
     }
 }

@@ -37,15 +37,7 @@ public record EffectiveFaults(List<Fault> faults, long now) {
     /** The combined faults of each affected link. */
     public Map<RelayLink, LinkFaults> linkFaults() {
         var all = new HashMap<RelayLink, LinkFaults>();
-        faults.forEach(
-                fault ->
-                        fault.links()
-                                .forEach(
-                                        link ->
-                                                all.merge(
-                                                        link,
-                                                        linkFaultsOf(fault),
-                                                        LinkFaults::and)));
+        faults.forEach(fault -> fault.links().forEach(link -> all.merge(link, linkFaultsOf(fault), LinkFaults::and)));
         return all;
     }
 
@@ -61,9 +53,7 @@ public record EffectiveFaults(List<Fault> faults, long now) {
     }
 
     private NodeFaults nodeFaultsOf(Fault fault) {
-        return isInActivePhase(fault)
-                ? fault.kind().nodeFaults(fault.dose().amount())
-                : NodeFaults.NONE;
+        return isInActivePhase(fault) ? fault.kind().nodeFaults(fault.dose().amount()) : NodeFaults.NONE;
     }
 
     private boolean isInActivePhase(Fault fault) {
@@ -81,7 +71,8 @@ public record EffectiveFaults(List<Fault> faults, long now) {
 
     /** Whether the fault cuts its links, always or periodically. */
     public boolean cutsLinks(Fault fault) {
-        return fault.kind().isLinkFault() && fault.kind().linkFaults(fault.dose()).cut();
+        return fault.kind().isLinkFault()
+                && fault.kind().linkFaults(fault.dose()).cut();
     }
 
     /**
@@ -89,24 +80,18 @@ public record EffectiveFaults(List<Fault> faults, long now) {
      */
     public int largestGroup(Collection<String> running) {
         var down = nodes(kind -> kind.isFatal() || kind == FaultKind.PAUSE);
-        var available =
-                running.stream().filter(it -> !down.contains(it) && throttleRatio(it) < 1).toList();
-        var cut =
-                faults.stream()
-                        .filter(this::cutsLinks)
-                        .flatMap(it -> it.links().stream())
-                        .flatMap(it -> Stream.of(it, it.reversed()))
-                        .collect(Collectors.toSet());
+        var available = running.stream()
+                .filter(it -> !down.contains(it) && throttleRatio(it) < 1)
+                .toList();
+        var cut = faults.stream()
+                .filter(this::cutsLinks)
+                .flatMap(it -> it.links().stream())
+                .flatMap(it -> Stream.of(it, it.reversed()))
+                .collect(Collectors.toSet());
         return available.stream()
-                .mapToInt(
-                        one ->
-                                (int)
-                                        available.stream()
-                                                .filter(
-                                                        other ->
-                                                                !cut.contains(
-                                                                        new RelayLink(one, other)))
-                                                .count())
+                .mapToInt(one -> (int) available.stream()
+                        .filter(other -> !cut.contains(new RelayLink(one, other)))
+                        .count())
                 .max()
                 .orElse(0);
     }

@@ -25,8 +25,9 @@ public record Fault(
         long since,
         long until,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-                String healError) {
+        String healError) {
 
     public static final long FOREVER = Long.MAX_VALUE;
 
@@ -69,8 +70,7 @@ public record Fault(
 
     /** Whether it is a fault of this node, or of this node's links and no others. */
     public boolean targets(String node) {
-        return nodes.contains(node)
-                || (!links.isEmpty() && links.stream().allMatch(it -> it.touches(node)));
+        return nodes.contains(node) || (!links.isEmpty() && links.stream().allMatch(it -> it.touches(node)));
     }
 
     /**
@@ -106,8 +106,7 @@ public record Fault(
 
     /** The same timed fault, with its duration counted from this moment. */
     public Fault startingAt(long now) {
-        return new Fault(
-                id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
+        return new Fault(id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
     }
 
     /** The number of whole periods since a periodic fault began. */
@@ -127,8 +126,6 @@ public record Fault(
         if (until == FOREVER) {
             return kind.isInstant() ? "at once" : "until healed";
         }
-        return isExpiredAt(now)
-                ? "being healed"
-                : "for %d s".formatted(Math.ceilDiv(until - now, 1000));
+        return isExpiredAt(now) ? "being healed" : "for %d s".formatted(Math.ceilDiv(until - now, 1000));
     }
 }

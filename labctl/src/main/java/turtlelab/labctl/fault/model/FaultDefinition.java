@@ -45,16 +45,15 @@ final class FaultDefinition {
         this.effect = effect;
         this.usage = usage;
         this.description = description;
-        requirement =
-                switch (effect) {
-                    case DROP -> FaultRequirement.FIREWALL_OR_RELAY;
-                    case RELAY -> FaultRequirement.RELAY;
-                    case TERMINATE -> FaultRequirement.KILL;
-                    case SUSPEND -> FaultRequirement.PAUSE;
-                    case CONTROL_SOCKET -> FaultRequirement.TURTLED;
-                    case DAMAGE, API -> FaultRequirement.NONE;
-                    case DNS -> FaultRequirement.NAME_SERVER;
-                };
+        requirement = switch (effect) {
+            case DROP -> FaultRequirement.FIREWALL_OR_RELAY;
+            case RELAY -> FaultRequirement.RELAY;
+            case TERMINATE -> FaultRequirement.KILL;
+            case SUSPEND -> FaultRequirement.PAUSE;
+            case CONTROL_SOCKET -> FaultRequirement.TURTLED;
+            case DAMAGE, API -> FaultRequirement.NONE;
+            case DNS -> FaultRequirement.NAME_SERVER;
+        };
     }
 
     /** Begins a definition; the usage ends with the default amount, if it takes one. */

@@ -18,91 +18,70 @@ public enum FaultKind {
     BRIDGE(define(Effect.DROP, "", "two halves, and one node in both")),
     RING(define(Effect.DROP, "", "each of five sees another majority")),
     FLAP(define(Effect.DROP, "NODES", "links go down and up in turn").with(Trait.PERIODIC)),
-    LOSS(
-            define(Effect.DROP, "NODES 20%", "packets are lost")
-                    .in(FaultUnit.SHARE)
-                    .onLinks(it -> LinkFaults.lossy(it.amount()))),
-    DELAY(
-            define(Effect.RELAY, "NODES 100ms", "added latency")
-                    .in(FaultUnit.TIME)
-                    .alsoCalled("latency")
-                    .needing(FaultRequirement.RELAY_OR_NETEM)
-                    .onLinks(it -> LinkFaults.slow(it.time(), it.jitter()))),
-    BANDWIDTH(
-            define(Effect.RELAY, "NODES 64k", "limit in bytes per second")
-                    .in(FaultUnit.RATE)
-                    .onLinks(it -> LinkFaults.throttled(it.amount()))),
-    RESET(
-            define(Effect.RELAY, "NODES", "connections are reset repeatedly")
-                    .alsoCalled("reset-peer")
-                    .with(Trait.PERIODIC)
-                    .onLinks(_ -> LinkFaults.NONE)),
-    KILL(
-            define(Effect.TERMINATE, "NODES", "SIGKILL")
-                    .with(Trait.ENDS_AT_START)
-                    .injectedBy(FaultActions.KILL)),
-    POWER_LOSS(
-            define(Effect.TERMINATE, "NODES", "SIGKILL; unsynced writes are lost")
-                    .with(Trait.ENDS_AT_START, Trait.IRREVERSIBLE)
-                    .needing(FaultRequirement.TURTLED)
-                    .injectedBy(FaultActions.CUT_POWER)),
-    RESTART(
-            define(Effect.TERMINATE, "NODES", "SIGKILL and immediate restart")
-                    .with(Trait.INSTANT)
-                    .injectedBy(FaultActions.KILL)),
+    LOSS(define(Effect.DROP, "NODES 20%", "packets are lost")
+            .in(FaultUnit.SHARE)
+            .onLinks(it -> LinkFaults.lossy(it.amount()))),
+    DELAY(define(Effect.RELAY, "NODES 100ms", "added latency")
+            .in(FaultUnit.TIME)
+            .alsoCalled("latency")
+            .needing(FaultRequirement.RELAY_OR_NETEM)
+            .onLinks(it -> LinkFaults.slow(it.time(), it.jitter()))),
+    BANDWIDTH(define(Effect.RELAY, "NODES 64k", "limit in bytes per second")
+            .in(FaultUnit.RATE)
+            .onLinks(it -> LinkFaults.throttled(it.amount()))),
+    RESET(define(Effect.RELAY, "NODES", "connections are reset repeatedly")
+            .alsoCalled("reset-peer")
+            .with(Trait.PERIODIC)
+            .onLinks(_ -> LinkFaults.NONE)),
+    KILL(define(Effect.TERMINATE, "NODES", "SIGKILL").with(Trait.ENDS_AT_START).injectedBy(FaultActions.KILL)),
+    POWER_LOSS(define(Effect.TERMINATE, "NODES", "SIGKILL; unsynced writes are lost")
+            .with(Trait.ENDS_AT_START, Trait.IRREVERSIBLE)
+            .needing(FaultRequirement.TURTLED)
+            .injectedBy(FaultActions.CUT_POWER)),
+    RESTART(define(Effect.TERMINATE, "NODES", "SIGKILL and immediate restart")
+            .with(Trait.INSTANT)
+            .injectedBy(FaultActions.KILL)),
     PAUSE(define(Effect.SUSPEND, "NODES", "SIGSTOP").injectedBy(FaultActions.PAUSE)),
-    STARVE(
-            define(Effect.SUSPEND, "NODES 90%", "CPU throttled by this share")
-                    .in(FaultUnit.SHARE)
-                    .labelled("cpu-throttle")
-                    .with(Trait.MAINTAINED)),
-    DISK_FULL(
-            define(Effect.CONTROL_SOCKET, "NODES", "every write fails")
-                    .with(Trait.FATAL)
-                    .onNodes(_ -> new NodeFaults(true, false, 0, 0, 1))),
-    DISK_SLOW(
-            define(Effect.CONTROL_SOCKET, "NODES 200ms", "every sync takes longer")
-                    .in(FaultUnit.TIME)
-                    .onNodes(it -> new NodeFaults(false, false, (long) it, 0, 1))),
-    DISK_ERROR(
-            define(Effect.CONTROL_SOCKET, "NODES", "every sync fails")
-                    .with(Trait.FATAL)
-                    .onNodes(_ -> new NodeFaults(false, true, 0, 0, 1))),
-    WIPE(
-            define(Effect.DAMAGE, "NODES", "killed; its data is deleted")
-                    .with(Trait.ENDS_AT_START)
-                    .injectedBy(FaultActions.WIPE)),
-    FLIP_BYTE(
-            define(Effect.DAMAGE, "NODES", "killed; one WAL byte is corrupted")
-                    .labelled("corrupt-wal")
-                    .needing(FaultRequirement.LOCAL_FILES)
-                    .injectedBy(FaultActions.CORRUPT_WAL)),
-    CUT_TAIL(
-            define(Effect.DAMAGE, "NODES", "killed; its WAL tail is lost")
-                    .labelled("truncate-wal")
-                    .needing(FaultRequirement.LOCAL_FILES)
-                    .injectedBy(FaultActions.TRUNCATE_WAL)),
-    REMOVE_MEMBER(
-            define(Effect.DAMAGE, "NODES", "removed while it runs; rejoins as new")
-                    .injectedBy(FaultActions.REMOVE_MEMBER)),
-    MOVE_LEADER(
-            define(Effect.API, "", "the leader hands over to another voter")
-                    .with(Trait.INSTANT)
-                    .injectedBy(FaultActions.MOVE_LEADER)),
-    CLOCK_OFFSET(
-            define(Effect.CONTROL_SOCKET, "NODES +10m", "its wall clock is off")
-                    .in(FaultUnit.OFFSET)
-                    .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
-    CLOCK_JUMP(
-            define(Effect.CONTROL_SOCKET, "NODES +1h", "its wall clock keeps jumping")
-                    .in(FaultUnit.OFFSET)
-                    .labelled("clock-strobe")
-                    .with(Trait.PERIODIC)
-                    .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
-    CLOCK_DRIFT(
-            define(Effect.CONTROL_SOCKET, "NODES +10%", "all its clocks run fast or slow")
-                    .in(FaultUnit.DRIFT)
-                    .onNodes(it -> new NodeFaults(false, false, 0, 0, 1 + it))),
+    STARVE(define(Effect.SUSPEND, "NODES 90%", "CPU throttled by this share")
+            .in(FaultUnit.SHARE)
+            .labelled("cpu-throttle")
+            .with(Trait.MAINTAINED)),
+    DISK_FULL(define(Effect.CONTROL_SOCKET, "NODES", "every write fails")
+            .with(Trait.FATAL)
+            .onNodes(_ -> new NodeFaults(true, false, 0, 0, 1))),
+    DISK_SLOW(define(Effect.CONTROL_SOCKET, "NODES 200ms", "every sync takes longer")
+            .in(FaultUnit.TIME)
+            .onNodes(it -> new NodeFaults(false, false, (long) it, 0, 1))),
+    DISK_ERROR(define(Effect.CONTROL_SOCKET, "NODES", "every sync fails")
+            .with(Trait.FATAL)
+            .onNodes(_ -> new NodeFaults(false, true, 0, 0, 1))),
+    WIPE(define(Effect.DAMAGE, "NODES", "killed; its data is deleted")
+            .with(Trait.ENDS_AT_START)
+            .injectedBy(FaultActions.WIPE)),
+    FLIP_BYTE(define(Effect.DAMAGE, "NODES", "killed; one WAL byte is corrupted")
+            .labelled("corrupt-wal")
+            .needing(FaultRequirement.LOCAL_FILES)
+            .injectedBy(FaultActions.CORRUPT_WAL)),
+    CUT_TAIL(define(Effect.DAMAGE, "NODES", "killed; its WAL tail is lost")
+            .labelled("truncate-wal")
+            .needing(FaultRequirement.LOCAL_FILES)
+            .injectedBy(FaultActions.TRUNCATE_WAL)),
+    REMOVE_MEMBER(define(Effect.DAMAGE, "NODES", "removed while it runs; rejoins as new")
+            .injectedBy(FaultActions.REMOVE_MEMBER)),
+    MOVE_LEADER(define(Effect.API, "", "the leader hands over to another voter")
+            .with(Trait.INSTANT)
+            .injectedBy(FaultActions.MOVE_LEADER)),
+    CLOCK_OFFSET(define(Effect.CONTROL_SOCKET, "NODES +10m", "its wall clock is off")
+            .in(FaultUnit.OFFSET)
+            .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
+    CLOCK_JUMP(define(Effect.CONTROL_SOCKET, "NODES +1h", "its wall clock keeps jumping")
+            .in(FaultUnit.OFFSET)
+            .labelled("clock-strobe")
+            .with(Trait.PERIODIC)
+            .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
+    CLOCK_DRIFT(define(Effect.CONTROL_SOCKET, "NODES +10%", "all its clocks run fast or slow")
+            .in(FaultUnit.DRIFT)
+            .onNodes(it -> new NodeFaults(false, false, 0, 0, 1 + it))),
     DNS_WRONG(define(Effect.DNS, "", "names resolve to a dead address")),
     DNS_SLOW(define(Effect.DNS, "2s", "responses are delayed").in(FaultUnit.TIME)),
     DNS_MISSING(define(Effect.DNS, "", "queries are dropped"));

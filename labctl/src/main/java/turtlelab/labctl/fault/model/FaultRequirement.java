@@ -14,8 +14,7 @@ public enum FaultRequirement {
             "every driver, but docker only as root and with nft",
             lab -> has(lab, DriverCapability.FIREWALL) || has(lab, DriverCapability.RELAY)),
     RELAY_OR_NETEM(
-            "every driver but docker",
-            lab -> has(lab, DriverCapability.RELAY) || has(lab, DriverCapability.NETEM)),
+            "every driver but docker", lab -> has(lab, DriverCapability.RELAY) || has(lab, DriverCapability.NETEM)),
     RELAY("the drivers local and netns", lab -> has(lab, DriverCapability.RELAY)),
     TURTLED("the engine turtled", lab -> lab.lab().engine() == Engine.TURTLED),
     LOCAL_FILES(

@@ -19,17 +19,11 @@ import java.util.stream.Stream;
  * @param options keyed by name without dashes; a boolean flag has an empty value
  */
 public record FaultSpec(
-        FaultKind kind,
-        String spelling,
-        List<List<String>> groups,
-        String amount,
-        Map<String, String> options) {
+        FaultKind kind, String spelling, List<List<String>> groups, String amount, Map<String, String> options) {
 
-    private static final List<String> OPTIONS =
-            List.of("for", "every", "jitter", "one-way", "clients", "force");
+    private static final List<String> OPTIONS = List.of("for", "every", "jitter", "one-way", "clients", "force");
     private static final Pattern OPTION =
-            Pattern.compile(
-                    "[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
+            Pattern.compile("[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
     private static final Pattern AMOUNT = Pattern.compile("(?<=^|\\s)[-+]?\\d\\S*");
 
     /** Parses a spec; throws {@link InvalidFaultException} if it is invalid. */
@@ -38,20 +32,14 @@ public record FaultSpec(
         var head = (parts.getFirst() + " ").split("\\s", 2);
         var kind = FaultKind.parse(head[0]);
         var amount = AMOUNT.matcher(head[1]);
-        var spec =
-                kind.unit() != FaultUnit.NONE && amount.find()
-                        ? new FaultSpec(
-                                kind,
-                                head[0],
-                                groupsIn(AMOUNT.matcher(head[1]).replaceFirst("")),
-                                amount.group(),
-                                optionsIn(parts))
-                        : new FaultSpec(
-                                kind,
-                                head[0],
-                                groupsIn(head[1]),
-                                kind.defaultAmount(),
-                                optionsIn(parts));
+        var spec = kind.unit() != FaultUnit.NONE && amount.find()
+                ? new FaultSpec(
+                        kind,
+                        head[0],
+                        groupsIn(AMOUNT.matcher(head[1]).replaceFirst("")),
+                        amount.group(),
+                        optionsIn(parts))
+                : new FaultSpec(kind, head[0], groupsIn(head[1]), kind.defaultAmount(), optionsIn(parts));
         spec.check();
         return spec;
     }
@@ -63,11 +51,9 @@ public record FaultSpec(
 
     private static List<List<String>> groupsIn(String text) {
         return Stream.of(text.split("[|/]", -1))
-                .map(
-                        group ->
-                                Stream.of(group.split("[\\s,]+", -1))
-                                        .filter(it -> !it.isEmpty())
-                                        .toList())
+                .map(group -> Stream.of(group.split("[\\s,]+", -1))
+                        .filter(it -> !it.isEmpty())
+                        .toList())
                 .filter(it -> !it.isEmpty())
                 .toList();
     }
@@ -76,21 +62,16 @@ public record FaultSpec(
         var options = new TreeMap<String, String>();
         for (var part : parts.subList(1, parts.size())) {
             var tokens = (part + " ").split("[\\s=]", 2);
-            options.put(
-                    InvalidFaultException.oneOf("option", tokens[0], OPTIONS), tokens[1].strip());
+            options.put(InvalidFaultException.oneOf("option", tokens[0], OPTIONS), tokens[1].strip());
         }
         return options;
     }
 
     private void check() {
         if (groups.isEmpty() == kind.needsNodes() || (groups.size() > 1 && !kind.isLinkFault())) {
-            throw new InvalidFaultException(
-                    "expected: "
-                            + kind.usage()
-                            + (kind.needsNodes()
-                                    ? ", with names of nodes or "
-                                            + String.join(", ", TargetResolver.ROLES)
-                                    : ""));
+            throw new InvalidFaultException("expected: "
+                    + kind.usage()
+                    + (kind.needsNodes() ? ", with names of nodes or " + String.join(", ", TargetResolver.ROLES) : ""));
         }
         options.forEach(this::checkOption);
         var _ = intensity();
@@ -98,16 +79,14 @@ public record FaultSpec(
     }
 
     private void checkOption(String name, String value) {
-        boolean fits =
-                switch (name) {
-                    case "for" -> !kind.isInstant();
-                    case "every" -> kind.isPeriodic();
-                    case "jitter" -> kind == FaultKind.DELAY;
-                    case "one-way" ->
-                            kind.isLinkFault() && kind.needsNodes() && kind != FaultKind.RESET;
-                    case "clients" -> kind.isLinkFault() && kind.needsNodes() && value.isEmpty();
-                    default -> value.isEmpty();
-                };
+        boolean fits = switch (name) {
+            case "for" -> !kind.isInstant();
+            case "every" -> kind.isPeriodic();
+            case "jitter" -> kind == FaultKind.DELAY;
+            case "one-way" -> kind.isLinkFault() && kind.needsNodes() && kind != FaultKind.RESET;
+            case "clients" -> kind.isLinkFault() && kind.needsNodes() && value.isEmpty();
+            default -> value.isEmpty();
+        };
         if (!fits) {
             throw new InvalidFaultException(
                     "%s takes no --%s %s".formatted(spelling, name, value).strip());
@@ -130,8 +109,7 @@ public record FaultSpec(
     }
 
     private Optional<Long> millis(String option, FaultUnit faultUnit) {
-        return Optional.ofNullable(options.get(option))
-                .map(it -> (long) faultUnit.parse("--" + option, it));
+        return Optional.ofNullable(options.get(option)).map(it -> (long) faultUnit.parse("--" + option, it));
     }
 
     /** Whether it may break the quorum. */
@@ -146,27 +124,18 @@ public record FaultSpec(
     /** Whether resolving it requires the current leader. */
     public boolean needsLeader() {
         return (kind.isLinkFault() && groups.isEmpty())
-                || groups.stream()
-                        .flatMap(List::stream)
-                        .anyMatch(Set.of("leader", "follower", "followers")::contains);
+                || groups.stream().flatMap(List::stream).anyMatch(Set.of("leader", "follower", "followers")::contains);
     }
 
     /** Describes the fault, with these nodes in place of roles. */
     String describe(List<List<String>> nodes) {
-        var tokens =
-                new ArrayList<>(
-                        List.of(
-                                spelling,
-                                nodes.stream()
-                                        .map(it -> String.join(",", it))
-                                        .collect(Collectors.joining(" | ")),
-                                amount));
-        options.forEach(
-                (name, value) -> {
-                    if (!Set.of("for", "force").contains(name)) {
-                        tokens.addAll(List.of("--" + name, value));
-                    }
-                });
+        var tokens = new ArrayList<>(List.of(
+                spelling, nodes.stream().map(it -> String.join(",", it)).collect(Collectors.joining(" | ")), amount));
+        options.forEach((name, value) -> {
+            if (!Set.of("for", "force").contains(name)) {
+                tokens.addAll(List.of("--" + name, value));
+            }
+        });
         tokens.removeIf(String::isEmpty);
         return String.join(" ", tokens);
     }

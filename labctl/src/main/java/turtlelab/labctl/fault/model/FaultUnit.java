@@ -20,8 +20,7 @@ enum FaultUnit {
     RATE(100, 1e10, "bytes per second, such as 500, 64k or 2m");
 
     private static final Pattern PERCENT = Pattern.compile("([-+]?\\d+(?:\\.\\d+)?)%");
-    private static final Pattern BYTES =
-            Pattern.compile("(\\d+(?:\\.\\d+)?)([kmg]?)(?:i?b)?(?:/s)?");
+    private static final Pattern BYTES = Pattern.compile("(\\d+(?:\\.\\d+)?)([kmg]?)(?:i?b)?(?:/s)?");
 
     private final double min;
     private final double max;
@@ -37,24 +36,17 @@ enum FaultUnit {
     double parse(String owner, String text) {
         return number(text)
                 .filter(it -> it >= min && it <= max)
-                .orElseThrow(
-                        () ->
-                                new InvalidFaultException(
-                                        "%s %s: use %s".formatted(owner, text, form)));
+                .orElseThrow(() -> new InvalidFaultException("%s %s: use %s".formatted(owner, text, form)));
     }
 
     private Optional<Double> number(String text) {
         return switch (this) {
             case NONE -> Optional.of(0.0);
             case TIME, LENGTH, OFFSET -> GoDuration.parse(text).map(it -> (double) it.toMillis());
-            case SHARE, DRIFT ->
-                    match(PERCENT, text).map(it -> Double.parseDouble(it.group(1)) / 100);
+            case SHARE, DRIFT -> match(PERCENT, text).map(it -> Double.parseDouble(it.group(1)) / 100);
             case RATE ->
-                    match(BYTES, text)
-                            .map(
-                                    it ->
-                                            Double.parseDouble(it.group(1))
-                                                    * Math.pow(1024, " kmg".indexOf(it.group(2))));
+                match(BYTES, text)
+                        .map(it -> Double.parseDouble(it.group(1)) * Math.pow(1024, " kmg".indexOf(it.group(2))));
         };
     }
 

@@ -20,16 +20,12 @@ public final class InvalidFaultException extends LabException {
      */
     public static <T> T oneOf(String what, String word, Collection<T> known) {
         var names = known.stream().map(String::valueOf).toList();
-        var fix =
-                Spelling.nearest(word, names)
-                        .map("did you mean '%s'?"::formatted)
-                        .orElse("use one of " + String.join(", ", names));
+        var fix = Spelling.nearest(word, names)
+                .map("did you mean '%s'?"::formatted)
+                .orElse("use one of " + String.join(", ", names));
         return known.stream()
                 .filter(it -> String.valueOf(it).equalsIgnoreCase(word))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new InvalidFaultException(
-                                        "there is no %s '%s': %s".formatted(what, word, fix)));
+                .orElseThrow(() -> new InvalidFaultException("there is no %s '%s': %s".formatted(what, word, fix)));
     }
 }

@@ -23,13 +23,10 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
 
     /** Throws {@link InvalidFaultException} for a name that is no node, client or role. */
     public void checkNames(FaultSpec spec) {
-        var known =
-                Stream.of(nodes.stream().sorted().toList(), clients, ROLES)
-                        .flatMap(List::stream)
-                        .toList();
-        spec.groups().stream()
+        var known = Stream.of(nodes.stream().sorted().toList(), clients, ROLES)
                 .flatMap(List::stream)
-                .forEach(name -> InvalidFaultException.oneOf("node", name, known));
+                .toList();
+        spec.groups().stream().flatMap(List::stream).forEach(name -> InvalidFaultException.oneOf("node", name, known));
         if (!namesClient(spec)) {
             return;
         }
@@ -56,15 +53,11 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
         var groups = groups(spec);
         var links = spec.kind().isLinkFault() ? links(spec, groups) : List.<RelayLink>of();
         if (groups.contains(List.of()) || (spec.kind().isLinkFault() && links.isEmpty())) {
-            throw new InvalidFaultException(
-                    "%s would affect nothing in a lab of %d: name other nodes, or add more"
-                            .formatted(spec.describe(spec.groups()), nodes.size()));
+            throw new InvalidFaultException("%s would affect nothing in a lab of %d: name other nodes, or add more"
+                    .formatted(spec.describe(spec.groups()), nodes.size()));
         }
         long until = spec.duration().map(it -> now + it.toMillis()).orElse(Fault.FOREVER);
-        var targets =
-                spec.kind().isLinkFault() || groups.isEmpty()
-                        ? List.<String>of()
-                        : groups.getFirst();
+        var targets = spec.kind().isLinkFault() || groups.isEmpty() ? List.<String>of() : groups.getFirst();
         return new Fault(
                 id,
                 spec.kind(),
@@ -83,25 +76,23 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
             case HALVES -> List.of(nodes.subList(0, half), nodes.subList(half, nodes.size()));
             case BRIDGE -> List.of(nodes.subList(0, half + 1), nodes.subList(half, nodes.size()));
             case RING -> List.of(nodes);
-            case PARTITION ->
-                    resolved(
-                            named.size() == 1 ? List.of(named.getFirst(), List.of("rest")) : named);
+            case PARTITION -> resolved(named.size() == 1 ? List.of(named.getFirst(), List.of("rest")) : named);
             default -> resolved(named);
         };
     }
 
     private List<List<String>> resolved(List<List<String>> groups) {
-        var named =
-                groups.stream().flatMap(List::stream).flatMap(it -> expand(it, List.of())).toList();
+        var named = groups.stream()
+                .flatMap(List::stream)
+                .flatMap(it -> expand(it, List.of()))
+                .toList();
         var rest = nodes.stream().filter(it -> !named.contains(it)).toList();
         return groups.stream()
-                .map(
-                        group ->
-                                group.stream()
-                                        .flatMap(it -> expand(it, rest))
-                                        .distinct()
-                                        .sorted()
-                                        .toList())
+                .map(group -> group.stream()
+                        .flatMap(it -> expand(it, rest))
+                        .distinct()
+                        .sorted()
+                        .toList())
                 .toList();
     }
 
@@ -119,34 +110,18 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
     /** Direction and client links refer to the first group. */
     private List<RelayLink> links(FaultSpec spec, List<List<String>> groups) {
         var first = groups.getFirst();
-        var peers =
-                nodes.stream()
-                        .flatMap(
-                                from ->
-                                        nodes.stream()
-                                                .filter(to -> !to.equals(from))
-                                                .map(to -> new RelayLink(from, to)))
-                        .filter(
-                                it ->
-                                        spec.kind() == FaultKind.RING
-                                                ? isAcrossTheRing(it)
-                                                : isBetween(groups, it));
+        var peers = nodes.stream()
+                .flatMap(from -> nodes.stream().filter(to -> !to.equals(from)).map(to -> new RelayLink(from, to)))
+                .filter(it -> spec.kind() == FaultKind.RING ? isAcrossTheRing(it) : isBetween(groups, it));
         var callers =
-                namesClient(spec)
-                        ? first
-                        : spec.affectsClients() ? List.of(RelayLink.CLIENTS) : List.<String>of();
+                namesClient(spec) ? first : spec.affectsClients() ? List.of(RelayLink.CLIENTS) : List.<String>of();
         var called = !namesClient(spec) ? first : groups.size() > 1 ? groups.getLast() : nodes;
-        var calls =
-                callers.stream()
-                        .flatMap(from -> called.stream().map(to -> new RelayLink(from, to)))
-                        .flatMap(it -> Stream.of(it, it.reversed()));
+        var calls = callers.stream()
+                .flatMap(from -> called.stream().map(to -> new RelayLink(from, to)))
+                .flatMap(it -> Stream.of(it, it.reversed()));
         var direction = spec.options().getOrDefault("one-way", "");
         return Stream.concat(peers, calls)
-                .filter(
-                        it ->
-                                direction.isEmpty()
-                                        || first.contains(
-                                                direction.equals("in") ? it.to() : it.from()))
+                .filter(it -> direction.isEmpty() || first.contains(direction.equals("in") ? it.to() : it.from()))
                 .toList();
     }
 

@@ -101,8 +101,7 @@ final class FrameInterceptor implements RelayPump.Handler {
         }
     }
 
-    private synchronized void dispatch(ByteBuffer frame, boolean isMessage)
-            throws IOException, InterruptedException {
+    private synchronized void dispatch(ByteBuffer frame, boolean isMessage) throws IOException, InterruptedException {
         if (isMessage) {
             var _ = meter.link(); // the first lookup is too slow to run under the queue's lock
             holdQueue.enqueue(meter, scanner.header(), frame, sink.faults().cut());
@@ -120,8 +119,7 @@ final class FrameInterceptor implements RelayPump.Handler {
             do {
                 observer.time().pause(POLL_INTERVAL);
             } while (drain());
-        } catch (IOException
-                | InterruptedException _) { // the connection closed, which its pumps detect
+        } catch (IOException | InterruptedException _) { // the connection closed, which its pumps detect
             holdQueue.dropAll(meter);
         }
     }

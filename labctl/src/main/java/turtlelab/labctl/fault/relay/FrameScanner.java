@@ -43,19 +43,13 @@ final class FrameScanner {
         if (part == Part.FOREIGN) {
             bytes.position(bytes.limit());
         }
-        return part == Part.BETWEEN
-                && size > LENGTH_AND_CHECKSUM
-                && header.get(LENGTH_AND_CHECKSUM) == MESSAGE;
+        return part == Part.BETWEEN && size > LENGTH_AND_CHECKSUM && header.get(LENGTH_AND_CHECKSUM) == MESSAGE;
     }
 
     private void consume(ByteBuffer bytes) {
         int count = Math.min(bytes.remaining(), size - seen);
         if (seen < PeerMessageHeader.LENGTH) {
-            header.put(
-                    seen,
-                    bytes,
-                    bytes.position(),
-                    Math.min(count, PeerMessageHeader.LENGTH - seen));
+            header.put(seen, bytes, bytes.position(), Math.min(count, PeerMessageHeader.LENGTH - seen));
         }
         bytes.position(bytes.position() + count);
         seen += count;

@@ -45,9 +45,8 @@ public final class LinkFaultTable {
      */
     synchronized long reserve(RelayLink link, int bytes) {
         long now = time.nanos();
-        long finish =
-                Math.max(now, busyUntil.getOrDefault(link, now))
-                        + (long) (bytes * 1e9 / get(link).bytesPerSecond());
+        long finish = Math.max(now, busyUntil.getOrDefault(link, now))
+                + (long) (bytes * 1e9 / get(link).bytesPerSecond());
         busyUntil.put(link, finish);
         return finish;
     }

@@ -10,8 +10,7 @@ import java.util.random.RandomGenerator;
  * @param jitter the maximum deviation from the delay
  * @param loss the fraction of packets lost, from 0 to 1
  */
-public record LinkFaults(
-        boolean cut, Duration delay, Duration jitter, double loss, double bytesPerSecond) {
+public record LinkFaults(boolean cut, Duration delay, Duration jitter, double loss, double bytesPerSecond) {
 
     public static final LinkFaults NONE = lossy(0);
     public static final LinkFaults CUT =
@@ -27,8 +26,7 @@ public record LinkFaults(
     }
 
     public static LinkFaults lossy(double share) {
-        return new LinkFaults(
-                share >= 1, Duration.ZERO, Duration.ZERO, share, Double.POSITIVE_INFINITY);
+        return new LinkFaults(share >= 1, Duration.ZERO, Duration.ZERO, share, Double.POSITIVE_INFINITY);
     }
 
     public static LinkFaults throttled(double bytesPerSecond) {

@@ -37,17 +37,14 @@ public record MessageEvent(
     }
 
     MessageEvent passed(long arrival) {
-        return new MessageEvent(
-                number, link, kind, term, index, entries, fields, Status.PASSED, sent, arrival);
+        return new MessageEvent(number, link, kind, term, index, entries, fields, Status.PASSED, sent, arrival);
     }
 
     MessageEvent held() {
-        return new MessageEvent(
-                number, link, kind, term, index, entries, fields, Status.HELD, sent, 0);
+        return new MessageEvent(number, link, kind, term, index, entries, fields, Status.HELD, sent, 0);
     }
 
     public MessageEvent lost() {
-        return new MessageEvent(
-                number, link, kind, term, index, entries, fields, Status.LOST, sent, 0);
+        return new MessageEvent(number, link, kind, term, index, entries, fields, Status.LOST, sent, 0);
     }
 }

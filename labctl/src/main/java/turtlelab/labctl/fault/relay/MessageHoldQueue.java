@@ -35,8 +35,7 @@ public final class MessageHoldQueue {
      * @param due delivery time on the host's clock, unless it is held
      * @param shown whether it is published to subscribers
      */
-    private record QueuedMessage(
-            TrafficMeter meter, ByteBuffer frame, MessageEvent event, long due, boolean shown) {
+    private record QueuedMessage(TrafficMeter meter, ByteBuffer frame, MessageEvent event, long due, boolean shown) {
         boolean isHeld() {
             return event.fate() == MessageEvent.Status.HELD;
         }
@@ -52,7 +51,9 @@ public final class MessageHoldQueue {
     public record State(ClockSpeed pace, long labNanos, long events, List<MessageEvent> messages) {
 
         public List<MessageEvent> held() {
-            return messages.stream().filter(it -> it.fate() == MessageEvent.Status.HELD).toList();
+            return messages.stream()
+                    .filter(it -> it.fate() == MessageEvent.Status.HELD)
+                    .toList();
         }
     }
 
@@ -107,13 +108,7 @@ public final class MessageHoldQueue {
      */
     public synchronized boolean deliverHeld(long number, boolean isVisible) {
         var queued = step(number);
-        queued.ifPresent(
-                it ->
-                        send(
-                                it,
-                                isVisible && observer.hasSubscribers()
-                                        ? VISIBLE_DELAY
-                                        : Duration.ZERO));
+        queued.ifPresent(it -> send(it, isVisible && observer.hasSubscribers() ? VISIBLE_DELAY : Duration.ZERO));
         return queued.isPresent();
     }
 
@@ -137,8 +132,7 @@ public final class MessageHoldQueue {
     }
 
     /** Queues a message of this connection, or drops it if the link is cut. */
-    synchronized void enqueue(
-            TrafficMeter meter, PeerMessageHeader header, ByteBuffer frame, boolean cut) {
+    synchronized void enqueue(TrafficMeter meter, PeerMessageHeader header, ByteBuffer frame, boolean cut) {
         syncWithClock();
         var event = observer.newEvent(meter.link(), header);
         boolean shown = observer.hasSubscribers() && meter.sample(header, frame.limit());
@@ -200,9 +194,8 @@ public final class MessageHoldQueue {
 
     private void schedule(QueuedMessage queued) {
         if (currentPace == ClockSpeed.HAND) {
-            store(
-                    new QueuedMessage(
-                            queued.meter(), queued.frame(), queued.event().held(), 0, true));
+            store(new QueuedMessage(
+                    queued.meter(), queued.frame(), queued.event().held(), 0, true));
         } else {
             send(queued, delay());
         }

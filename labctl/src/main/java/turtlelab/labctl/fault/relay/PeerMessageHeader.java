@@ -10,8 +10,7 @@ import java.util.Map;
  * @param index the log index it refers to: the last entry sent, accepted, committed or in the log
  * @param fields the other arguments in wire order, named as in the Raft paper where it has them
  */
-record PeerMessageHeader(
-        String kind, long term, long index, int entries, Map<String, Long> fields) {
+record PeerMessageHeader(String kind, long term, long index, int entries, Map<String, Long> fields) {
 
     /** The number of leading bytes of a frame that contain all fields read here. */
     static final int LENGTH = 62;
@@ -38,20 +37,15 @@ record PeerMessageHeader(
             case 5 -> of(frame, "append-accepted", first, "matchIndex");
             case 6 -> of(frame, "append-refused", first, "prevLogIndex", "hintIndex", "hintTerm");
             case 7 ->
-                    second == 0
-                            ? of(frame, "commit", first, "leaderCommit")
-                            : of(frame, HEARTBEAT, first, "leaderCommit", "round");
+                second == 0
+                        ? of(frame, "commit", first, "leaderCommit")
+                        : of(frame, HEARTBEAT, first, "leaderCommit", "round");
             case 8 -> of(frame, HEARTBEAT_RESPONSE, 0, "round");
             case 9, 10 -> of(frame, "forward", 0);
             case 11 -> of(frame, "forward-refused", 0);
             case 12 -> of(frame, "read", 0);
             case 13 ->
-                    new PeerMessageHeader(
-                            "read-answer",
-                            frame.getLong(TERM),
-                            second,
-                            0,
-                            Map.of("readIndex", second));
+                new PeerMessageHeader("read-answer", frame.getLong(TERM), second, 0, Map.of("readIndex", second));
             case 14 -> of(frame, "take-over", 0);
             case 15, 16 -> of(frame, "snapshot", 0);
             case 17 -> of(frame, "snapshot-answer", 0);
@@ -60,16 +54,14 @@ record PeerMessageHeader(
         };
     }
 
-    private static PeerMessageHeader of(
-            ByteBuffer frame, String kind, long index, String... names) {
+    private static PeerMessageHeader of(ByteBuffer frame, String kind, long index, String... names) {
         return new PeerMessageHeader(kind, frame.getLong(TERM), index, 0, read(frame, names));
     }
 
     private static PeerMessageHeader ofAppend(ByteBuffer frame) {
         int entries = frame.getInt(APPENDED);
         var fields = read(frame, "prevLogIndex", "prevLogTerm", "leaderCommit");
-        return new PeerMessageHeader(
-                "append", frame.getLong(TERM), frame.getLong(BODY) + entries, entries, fields);
+        return new PeerMessageHeader("append", frame.getLong(TERM), frame.getLong(BODY) + entries, entries, fields);
     }
 
     /** The numbers at the start of the body, under these names. */

@@ -88,7 +88,8 @@ public final class Relay implements AutoCloseable {
     public void reset(Collection<RelayLink> which) {
         if (!which.isEmpty()) {
             connections.stream()
-                    .filter(it -> which.contains(it.link()) || which.contains(it.link().reversed()))
+                    .filter(it -> which.contains(it.link())
+                            || which.contains(it.link().reversed()))
                     .forEach(RelayConnection::reset);
         }
     }

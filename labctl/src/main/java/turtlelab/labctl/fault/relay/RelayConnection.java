@@ -45,11 +45,7 @@ final class RelayConnection {
             node.socket().connect(target, CONNECT_TIMEOUT_MILLIS);
             var pump = new RelayPump(client, node, this::link, faultTable);
             var interceptor = new FrameInterceptor(pump, this::link, holdQueue);
-            var upstream =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("relay-upstream")
-                            .start(() -> pump(pump, interceptor));
+            var upstream = Thread.ofPlatform().daemon().name("relay-upstream").start(() -> pump(pump, interceptor));
             pumpDownstream(faultTable, holdQueue.observer(), interceptor);
             upstream.join(DRAIN_TIMEOUT);
             return true;
@@ -59,20 +55,18 @@ final class RelayConnection {
     }
 
     /** Pumps from node to client. In this direction etcd sends messages, but turtled does not. */
-    private void pumpDownstream(
-            LinkFaultTable faultTable, TrafficObserver observer, FrameInterceptor upstream)
+    private void pumpDownstream(LinkFaultTable faultTable, TrafficObserver observer, FrameInterceptor upstream)
             throws IOException, InterruptedException {
         Supplier<RelayLink> back = () -> link().reversed();
         var pump = new RelayPump(node, client, back, faultTable);
         var meter = observer.meter(back);
         try {
-            pump.run(
-                    bytes -> {
-                        if (observer.hasSubscribers() && upstream.isOtherProtocol()) {
-                            meter.count(bytes.remaining());
-                        }
-                        pump.forward(bytes);
-                    });
+            pump.run(bytes -> {
+                if (observer.hasSubscribers() && upstream.isOtherProtocol()) {
+                    meter.count(bytes.remaining());
+                }
+                pump.forward(bytes);
+            });
         } finally {
             observer.unregister(meter);
         }

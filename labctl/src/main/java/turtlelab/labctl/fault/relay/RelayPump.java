@@ -46,11 +46,7 @@ final class RelayPump implements RelaySink {
     }
 
     /** The link is resolved lazily, because identifying the sender is expensive. */
-    RelayPump(
-            SocketChannel from,
-            SocketChannel to,
-            Supplier<RelayLink> link,
-            LinkFaultTable faultTable) {
+    RelayPump(SocketChannel from, SocketChannel to, Supplier<RelayLink> link, LinkFaultTable faultTable) {
         this.from = from;
         this.to = to;
         this.link = link;
@@ -123,8 +119,7 @@ final class RelayPump implements RelaySink {
                 deliver(packet);
                 window.release(packet.bytes().capacity() + OVERHEAD);
             }
-        } catch (IOException
-                | InterruptedException _) { // the connection closed, which its readers detect
+        } catch (IOException | InterruptedException _) { // the connection closed, which its readers detect
             return;
         }
     }
@@ -133,12 +128,8 @@ final class RelayPump implements RelaySink {
         await(packet.arrival());
         var bytes = packet.bytes();
         for (int done = 0; done < bytes.limit(); ) {
-            int chunk =
-                    (int)
-                            Math.clamp(
-                                    faultTable.get(link.get()).bytesPerSecond() / CHUNKS_PER_SECOND,
-                                    1,
-                                    bytes.limit() - done);
+            int chunk = (int) Math.clamp(
+                    faultTable.get(link.get()).bytesPerSecond() / CHUNKS_PER_SECOND, 1, bytes.limit() - done);
             await(faultTable.reserve(link.get(), chunk));
             write(bytes.slice(done, chunk));
             done += chunk;
@@ -148,10 +139,9 @@ final class RelayPump implements RelaySink {
     /** Waits until this time; longer while the link is cut, shorter if it is healed. */
     private void await(long dueNanos) throws InterruptedException {
         while (!isHealthy()) {
-            long left =
-                    faultTable.get(link.get()).cut()
-                            ? POLL_NANOS
-                            : dueNanos - faultTable.time().nanos();
+            long left = faultTable.get(link.get()).cut()
+                    ? POLL_NANOS
+                    : dueNanos - faultTable.time().nanos();
             if (left <= 0) {
                 return;
             }

@@ -139,8 +139,7 @@ public final class TrafficObserver {
     }
 
     private void publish(Flow flow) {
-        subscriptions.forEach(
-                subscription -> subscription.flows.merge(flow.link(), flow, Flow::plus));
+        subscriptions.forEach(subscription -> subscription.flows.merge(flow.link(), flow, Flow::plus));
     }
 
     /** A subscription to the traffic. */

@@ -22,9 +22,8 @@ public final class FaultListener implements AutoCloseable {
     private final long startNanos;
     private final Consumer<FaultEvent> listener;
     private final Map<Integer, Fault> known = new TreeMap<>();
-    private final ScheduledExecutorService executor =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("fault-listener").factory());
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("fault-listener").factory());
 
     /** An event: a fault was injected or healed, this long after the start. */
     public record FaultEvent(Duration at, Fault fault, boolean healed) {
@@ -34,9 +33,7 @@ public final class FaultListener implements AutoCloseable {
                     Locale.ROOT,
                     "%6.1f s  %s",
                     at.toMillis() / 1e3,
-                    healed
-                            ? "healed: " + fault.words()
-                            : fault.words() + ", " + fault.remaining(fault.since()));
+                    healed ? "healed: " + fault.words() : fault.words() + ", " + fault.remaining(fault.since()));
         }
     }
 

@@ -42,11 +42,10 @@ public record FaultScript(String name, String about, Set<Workload> workloads, Li
 
     /** The time until the last fault is over; an open-ended fault gets some time to take effect. */
     public Duration length() {
-        var open =
-                steps.reversed().stream()
-                        .takeWhile(it -> it.spec().isPresent())
-                        .filter(it -> it.end().equals(it.at()))
-                        .map(it -> it.at().plus(OPEN_ENDED_DURATION));
+        var open = steps.reversed().stream()
+                .takeWhile(it -> it.spec().isPresent())
+                .filter(it -> it.end().equals(it.at()))
+                .map(it -> it.at().plus(OPEN_ENDED_DURATION));
         return Stream.concat(steps.stream().map(Step::end), open)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);

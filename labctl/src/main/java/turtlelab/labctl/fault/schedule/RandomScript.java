@@ -24,54 +24,50 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
     private static final long QUIET_SECONDS = 15;
 
     /** Every third fault is one of these, which always have an effect. */
-    private static final List<String> DISRUPTIVE =
-            List.of(
-                    "kill leader",
-                    "power-loss leader",
-                    "pause leader",
-                    "isolate leader",
-                    "isolate leader, one-way in",
-                    "isolate leader, one-way out",
-                    "halves",
-                    "disk-full leader",
-                    "disk-error leader");
+    private static final List<String> DISRUPTIVE = List.of(
+            "kill leader",
+            "power-loss leader",
+            "pause leader",
+            "isolate leader",
+            "isolate leader, one-way in",
+            "isolate leader, one-way out",
+            "halves",
+            "disk-full leader",
+            "disk-error leader");
 
     /** Another third restarts the cluster or changes its roles. A pause here outlasts a lease. */
-    private static final List<String> SEVERE =
-            List.of(
-                    "kill all, force",
-                    "power-loss all, force",
-                    "pause leader",
-                    "pause follower",
-                    "remove-member leader",
-                    "remove-member follower",
-                    "wipe follower",
-                    "move-leader");
+    private static final List<String> SEVERE = List.of(
+            "kill all, force",
+            "power-loss all, force",
+            "pause leader",
+            "pause follower",
+            "remove-member leader",
+            "remove-member follower",
+            "wipe follower",
+            "move-leader");
 
-    private static final List<String> OTHERS =
-            List.of(
-                    "kill follower",
-                    "power-loss follower",
-                    "move-leader",
-                    "pause follower",
-                    "isolate follower",
-                    "isolate follower, one-way in",
-                    "bridge",
-                    "flap leader, every 700ms",
-                    "loss follower 20%",
-                    "bandwidth follower 16k",
-                    "reset leader, every 500ms",
-                    "cpu-throttle leader 90%",
-                    "disk-slow leader 300ms",
-                    "clock-drift leader -30%");
+    private static final List<String> OTHERS = List.of(
+            "kill follower",
+            "power-loss follower",
+            "move-leader",
+            "pause follower",
+            "isolate follower",
+            "isolate follower, one-way in",
+            "bridge",
+            "flap leader, every 700ms",
+            "loss follower 20%",
+            "bandwidth follower 16k",
+            "reset leader, every 500ms",
+            "cpu-throttle leader 90%",
+            "disk-slow leader 300ms",
+            "clock-drift leader -30%");
 
     /** One of these is added to a third of the other faults. */
-    private static final List<String> MILD =
-            List.of(
-                    "delay all 10ms, jitter 10ms",
-                    "disk-slow all 10ms",
-                    "clock-strobe all +1h, every 500ms",
-                    "clock-offset all -10m");
+    private static final List<String> MILD = List.of(
+            "delay all 10ms, jitter 10ms",
+            "disk-slow all 10ms",
+            "clock-strobe all +1h, every 500ms",
+            "clock-offset all -10m");
 
     public FaultScript script() {
         return ScriptParser.parse("%s --seed %d".formatted(NAME, seed), text());
@@ -80,8 +76,7 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
     public String text() {
         var random = new SplittableRandom(seed);
         var text = new StringBuilder("about: Random faults, seed %d.%n".formatted(seed));
-        long quiet =
-                length.toSeconds() - (length.toSeconds() >= 2 * QUIET_SECONDS ? QUIET_SECONDS : 0);
+        long quiet = length.toSeconds() - (length.toSeconds() >= 2 * QUIET_SECONDS ? QUIET_SECONDS : 0);
         for (long at = 3, round = 0; round == 0 || at + 4 <= quiet; round++) {
             var group = List.of(DISRUPTIVE, SEVERE, OTHERS).get((int) (round % 3));
             var fault = pick(group, random).orElse("kill leader");
@@ -99,9 +94,9 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
     }
 
     private Optional<String> pick(List<String> faults, RandomGenerator random) {
-        var candidates = faults.stream().filter(it -> supported.test(FaultSpec.parse(it))).toList();
-        return candidates.isEmpty()
-                ? Optional.empty()
-                : Optional.of(candidates.get(random.nextInt(candidates.size())));
+        var candidates = faults.stream()
+                .filter(it -> supported.test(FaultSpec.parse(it)))
+                .toList();
+        return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get(random.nextInt(candidates.size())));
     }
 }

@@ -16,24 +16,23 @@ import turtlelab.labctl.fault.model.InvalidFaultException;
 /** A loader that finds a script among the built-in ones, or else in a file. */
 public record ScriptCatalog(Path folder) {
 
-    private static final List<String> BUILT_IN =
-            List.of(
-                    "leader-dies",
-                    "quorum-lost",
-                    "kill-all",
-                    "power-cut",
-                    "lost-disk",
-                    "split-brain",
-                    "deaf-leader",
-                    "broken-switch",
-                    "loose-cable",
-                    "far-apart",
-                    "long-pause",
-                    "slow-disk",
-                    "full-disk",
-                    "clock-skew",
-                    "stale-reads",
-                    "paused-lock-holder");
+    private static final List<String> BUILT_IN = List.of(
+            "leader-dies",
+            "quorum-lost",
+            "kill-all",
+            "power-cut",
+            "lost-disk",
+            "split-brain",
+            "deaf-leader",
+            "broken-switch",
+            "loose-cable",
+            "far-apart",
+            "long-pause",
+            "slow-disk",
+            "full-disk",
+            "clock-skew",
+            "stale-reads",
+            "paused-lock-holder");
 
     private static final Map<String, String> ALIASES =
             Map.of("clocks-apart", "clock-skew", "sleepy-holder", "paused-lock-holder");
@@ -50,9 +49,7 @@ public record ScriptCatalog(Path folder) {
         var name = ALIASES.getOrDefault(given, given);
         try {
             if (BUILT_IN.contains(name)) {
-                try (var in =
-                        Objects.requireNonNull(
-                                ScriptCatalog.class.getResourceAsStream(name + ".yaml"))) {
+                try (var in = Objects.requireNonNull(ScriptCatalog.class.getResourceAsStream(name + ".yaml"))) {
                     return new String(in.readAllBytes(), UTF_8);
                 }
             }
@@ -61,12 +58,12 @@ public record ScriptCatalog(Path folder) {
                 InvalidFaultException.oneOf(
                         "script",
                         name,
-                        Stream.concat(Stream.of(RandomScript.NAME), BUILT_IN.stream()).toList());
+                        Stream.concat(Stream.of(RandomScript.NAME), BUILT_IN.stream())
+                                .toList());
             }
             return DecodedText.read(file).text();
         } catch (IOException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
     }
 }

@@ -41,8 +41,7 @@ final class ScriptParser {
             }
         }
         if (script.steps.isEmpty()) {
-            throw new InvalidFaultException(
-                    name + " has no line such as `at 10s: isolate leader, for 5s`");
+            throw new InvalidFaultException(name + " has no line such as `at 10s: isolate leader, for 5s`");
         }
         return new FaultScript(name, script.about, script.workloads, script.steps);
     }
@@ -54,40 +53,28 @@ final class ScriptParser {
         var line = LINE.matcher(text);
         if (!line.matches()) {
             throw new InvalidFaultException(
-                    "write `at 10s: isolate leader, for 5s`, `at 20s: heal`, `about: …` or"
-                            + " `workload: …`");
+                    "write `at 10s: isolate leader, for 5s`, `at 20s: heal`, `about: …` or" + " `workload: …`");
         }
         var value = line.group(3);
         if (line.group(1) != null) {
-            steps.add(
-                    new FaultScript.Step(
-                            location,
-                            time(line.group(1)),
-                            value.equalsIgnoreCase("heal")
-                                    ? Optional.empty()
-                                    : Optional.of(FaultSpec.parse(value))));
+            steps.add(new FaultScript.Step(
+                    location,
+                    time(line.group(1)),
+                    value.equalsIgnoreCase("heal") ? Optional.empty() : Optional.of(FaultSpec.parse(value))));
         } else if (line.group(2).equalsIgnoreCase("about")) {
             about = value;
         } else {
             Pattern.compile("[\\w-]+")
                     .matcher(value)
                     .results()
-                    .forEach(
-                            it ->
-                                    workloads.add(
-                                            InvalidFaultException.oneOf(
-                                                    "workload",
-                                                    it.group(),
-                                                    List.of(Workload.values()))));
+                    .forEach(it -> workloads.add(
+                            InvalidFaultException.oneOf("workload", it.group(), List.of(Workload.values()))));
         }
     }
 
     private static Duration time(String text) {
         return GoDuration.parse(text.replace(" ", "").toLowerCase(Locale.ROOT))
                 .filter(it -> !it.isNegative())
-                .orElseThrow(
-                        () ->
-                                new InvalidFaultException(
-                                        "at %s: use a time such as 10s or 1m30s".formatted(text)));
+                .orElseThrow(() -> new InvalidFaultException("at %s: use a time such as 10s or 1m30s".formatted(text)));
     }
 }

@@ -63,20 +63,15 @@ public final class AddNodeAction {
         lab.faultDaemon().requireFullSpeed("a new member would not catch up in time");
         var nodes = lab.lab().nodes();
         if (nodes.stream().anyMatch(node -> node.name().equals(name))) {
-            throw LabException.refused(
-                    "this lab has a node '%s' already: name another".formatted(name));
+            throw LabException.refused("this lab has a node '%s' already: name another".formatted(name));
         }
         var status = new ClusterProbe(lab).settle();
         var node = NodeNumbering.named(name, nodes);
         new LabPreflight(lab).check(List.of(node));
-        var leader =
-                status.leader()
-                        .map(NodeReport::node)
-                        .orElseThrow(
-                                () ->
-                                        LabException.refused(
-                                                "the cluster has no leader, so no member can be"
-                                                        + " added: see `labctl status`"));
+        var leader = status.leader()
+                .map(NodeReport::node)
+                .orElseThrow(() -> LabException.refused(
+                        "the cluster has no leader, so no member can be" + " added: see `labctl status`"));
         var changer = new MemberEditor(lab, lab.client(leader));
         check(status, LabMembership.require(lab, leader));
         var cluster = changer.initialCluster(node);
@@ -101,8 +96,7 @@ public final class AddNodeAction {
      *
      * @return the failure, pointing to the saved log
      */
-    private LabException rollBack(
-            MemberEditor changer, RemoteMember member, NodeSpec node, LabException cause)
+    private LabException rollBack(MemberEditor changer, RemoteMember member, NodeSpec node, LabException cause)
             throws InterruptedException {
         try {
             changer.remove(member);
@@ -110,12 +104,10 @@ public final class AddNodeAction {
             var gone = lab.driver().location(node).log().toString();
             var kept = lab.folder().saveLog(node.name(), lab.lastLogLines(node, KEPT_LINES));
             lab.remove(node);
-            progress.note(
-                    "%s has been removed from the cluster and the lab".formatted(node.name()));
-            var text =
-                    String.valueOf(cause.getMessage())
-                            .replace(gone, kept.toString())
-                            .replace("`labctl logs %s`".formatted(node.name()), kept.toString());
+            progress.note("%s has been removed from the cluster and the lab".formatted(node.name()));
+            var text = String.valueOf(cause.getMessage())
+                    .replace(gone, kept.toString())
+                    .replace("`labctl logs %s`".formatted(node.name()), kept.toString());
             return new LabException(cause.kind(), text, cause);
         } catch (LabException e) {
             cause.addSuppressed(e);
@@ -125,27 +117,21 @@ public final class AddNodeAction {
 
     /** Consults the quorum guard. etcd itself also refuses while any member is down. */
     private void check(LabStatus status, LabMembership membership) {
-        var voters =
-                membership.count(
-                        status.reports().stream()
-                                .filter(NodeReport::isHealthy)
-                                .map(NodeReport::node)
-                                .toList());
-        var verdict =
-                options.learner()
-                        ? QuorumGuard.addLearner(
-                                voters, membership.members().size() - voters.count())
-                        : QuorumGuard.addVoter(voters);
+        var voters = membership.count(status.reports().stream()
+                .filter(NodeReport::isHealthy)
+                .map(NodeReport::node)
+                .toList());
+        var verdict = options.learner()
+                ? QuorumGuard.addLearner(voters, membership.members().size() - voters.count())
+                : QuorumGuard.addVoter(voters);
         switch (verdict) {
             case QuorumVerdict.Refused(var reason, var fix) ->
-                    throw LabException.refused(
-                            "adding a member now could cost the quorum. %s Instead: %s."
-                                    .formatted(reason, fix));
+                throw LabException.refused(
+                        "adding a member now could cost the quorum. %s Instead: %s.".formatted(reason, fix));
             case QuorumVerdict.Allowed(var _, var warning) -> warning.ifPresent(progress::note);
         }
         if (!status.isHealthy()) {
-            throw LabException.refused(
-                    "a node is added to a healthy cluster only: see `labctl status`");
+            throw LabException.refused("a node is added to a healthy cluster only: see `labctl status`");
         }
     }
 }

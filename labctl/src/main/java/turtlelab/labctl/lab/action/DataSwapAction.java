@@ -20,9 +20,8 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
     private static final Duration COPY_TIMEOUT = Duration.ofHours(1);
 
     /** Prints the new place of the old data, if there is any. */
-    private static final String SET_ASIDE =
-            "mkdir -p \"$0\" && if [ -e \"$0/member\" ]; then old=$(mktemp -d"
-                    + " \"$0/replaced-XXXXXX\") && mv \"$0/member\" \"$old\" && echo \"$old\"; fi";
+    private static final String SET_ASIDE = "mkdir -p \"$0\" && if [ -e \"$0/member\" ]; then old=$(mktemp -d"
+            + " \"$0/replaced-XXXXXX\") && mv \"$0/member\" \"$old\" && echo \"$old\"; fi";
 
     /** Copies the directory to the one node. */
     public void run(List<NodeSpec> nodes, Path restored) throws InterruptedException {
@@ -34,21 +33,13 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
         try {
             var copy = Files.createDirectories(staging.resolve(node.name())).resolve("member");
             new LocalShell(COPY_TIMEOUT)
-                    .expect(
-                            ShellCommand.of(
-                                    "cp",
-                                    "-R",
-                                    restored.resolve("member").toString(),
-                                    copy.toString()));
+                    .expect(ShellCommand.of(
+                            "cp", "-R", restored.resolve("member").toString(), copy.toString()));
             lab.driver()
                     .shell(node)
                     .expect(ShellCommand.of("/bin/sh", "-c", SET_ASIDE, data.toString()))
                     .lines()
-                    .forEach(
-                            it ->
-                                    progress.note(
-                                            "%s keeps its old data in %s"
-                                                    .formatted(node.name(), it)));
+                    .forEach(it -> progress.note("%s keeps its old data in %s".formatted(node.name(), it)));
             if (lab.driver() instanceof MachineDriver machines) {
                 new DataUploader(machines, nodes, progress).upload(staging);
             } else {
@@ -71,9 +62,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
                 lab.lab().engine().dataDirError(restored).isEmpty(),
                 "it was restored for the other engine: use `labctl etcdutl` for turtled, and etcd's"
                         + " own tool for etcd");
-        require(
-                lab.process(nodes.getFirst()).isEmpty(),
-                nodes.getFirst().name() + " is running: stop it first");
+        require(lab.process(nodes.getFirst()).isEmpty(), nodes.getFirst().name() + " is running: stop it first");
     }
 
     private static void require(boolean condition, String fix) {

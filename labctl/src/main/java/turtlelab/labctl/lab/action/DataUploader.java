@@ -17,11 +17,9 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReport
 
     private static final Duration PACK_TIMEOUT = Duration.ofHours(1);
 
-    private static final String UNPACK =
-            "umask 077 && rm -rf \"$0/restoring\" && mkdir -p \"$0/restoring\""
-                    + " && tar -C \"$0/restoring\" -xf - && chown -R turtled: \"$0\" && sync";
-    private static final String COMMIT =
-            "cd \"$0\" && mv restoring/member . && rmdir restoring && sync";
+    private static final String UNPACK = "umask 077 && rm -rf \"$0/restoring\" && mkdir -p \"$0/restoring\""
+            + " && tar -C \"$0/restoring\" -xf - && chown -R turtled: \"$0\" && sync";
+    private static final String COMMIT = "cd \"$0\" && mv restoring/member . && rmdir restoring && sync";
 
     /**
      * Uploads the folder of each node's name in {@code staging}.
@@ -36,29 +34,27 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReport
         } catch (LabException e) {
             throw new LabException(
                     e.kind(),
-                    "%s%nOnly some nodes may be restored: run `labctl down` and begin again."
-                            .formatted(e.getMessage()),
+                    "%s%nOnly some nodes may be restored: run `labctl down` and begin again.".formatted(e.getMessage()),
                     e);
         }
     }
 
     private void checkEmpty(NodeSpec node) {
         if (!machines.shell(node).run(script(node, "test ! -e \"$0/member\"")).succeeded()) {
-            throw RestoreAction.refused(
-                    node.name() + " has data: remove the lab with `labctl down`");
+            throw RestoreAction.refused(node.name() + " has data: remove the lab with `labctl down`");
         }
     }
 
     private void send(NodeSpec node, Path data) {
         progress.stage(node.name(), "uploading its data");
         var archive = data.resolve("member.tar");
-        var pack =
-                ShellCommand.of("tar", "-C", data.toString(), "-cf", archive.toString(), "member");
+        var pack = ShellCommand.of("tar", "-C", data.toString(), "-cf", archive.toString(), "member");
         new LocalShell(PACK_TIMEOUT).expect(pack.with(Map.of("COPYFILE_DISABLE", "1")));
         machines.shell(node).upload(archive, script(node, UNPACK));
     }
 
     private ShellCommand script(NodeSpec node, String script) {
-        return ShellCommand.of("/bin/sh", "-c", script, machines.location(node).data().toString());
+        return ShellCommand.of(
+                "/bin/sh", "-c", script, machines.location(node).data().toString());
     }
 }

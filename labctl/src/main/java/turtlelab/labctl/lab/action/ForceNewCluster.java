@@ -24,8 +24,7 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
      */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         if (nodes.size() != 1) {
-            throw LabException.invalid(
-                    "--force-new-cluster is for one node: name the one with the newest data");
+            throw LabException.invalid("--force-new-cluster is for one node: name the one with the newest data");
         }
         checkNoneRuns();
         var node = nodes.getFirst();
@@ -44,15 +43,13 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
     }
 
     private void checkNoneRuns() {
-        var running =
-                lab.lab().nodes().stream()
-                        .filter(it -> lab.process(it).isPresent())
-                        .map(NodeSpec::name)
-                        .toList();
+        var running = lab.lab().nodes().stream()
+                .filter(it -> lab.process(it).isPresent())
+                .map(NodeSpec::name)
+                .toList();
         if (!running.isEmpty()) {
-            throw LabException.refused(
-                    "a new cluster is forced only while no node runs: `labctl stop %s` first"
-                            .formatted(String.join(" ", running)));
+            throw LabException.refused("a new cluster is forced only while no node runs: `labctl stop %s` first"
+                    .formatted(String.join(" ", running)));
         }
     }
 

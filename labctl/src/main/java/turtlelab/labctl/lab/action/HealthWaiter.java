@@ -30,13 +30,11 @@ public final class HealthWaiter {
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
     private static final int ROUNDS = 2;
-    private static final String SLOWED =
-            "time is slowed, so labctl does not wait for a leader: see `labctl time`";
+    private static final String SLOWED = "time is slowed, so labctl does not wait for a leader: see `labctl time`";
     private static final int LOG_LINES = 15;
     private static final Set<NodeHealth> EXITED =
             Set.of(NodeHealth.STOPPED, NodeHealth.UNPROVISIONED, NodeHealth.REMOVED);
-    private static final Set<NodeHealth> RESPONDING =
-            Set.of(NodeHealth.HEALTHY, NodeHealth.UNHEALTHY);
+    private static final Set<NodeHealth> RESPONDING = Set.of(NodeHealth.HEALTHY, NodeHealth.UNHEALTHY);
 
     private final LiveLab lab;
     private final ProgressReporter progress;
@@ -77,8 +75,7 @@ public final class HealthWaiter {
                 new ClusterProbe(lab).probeRoles().requireOneCluster(); // the better explanation
                 throw timedOut(probe);
             }
-            lab.time()
-                    .pause(pollInterval(lab.time().since(start), lab.driver().reservesAddresses()));
+            lab.time().pause(pollInterval(lab.time().since(start), lab.driver().reservesAddresses()));
         }
         for (var node : awaited) {
             awaitRelay(node);
@@ -99,14 +96,12 @@ public final class HealthWaiter {
      */
     private void awaitRelay(NodeSpec node) throws InterruptedException {
         var address = lab.driver().location(node).address();
-        BooleanSupplier isOver =
-                () ->
-                        !lab.faultDaemon().isRelayPortClosed(node, address, lab.lab().ports())
-                                || lab.process(node).isEmpty();
+        BooleanSupplier isOver = () ->
+                !lab.faultDaemon().isRelayPortClosed(node, address, lab.lab().ports())
+                        || lab.process(node).isEmpty();
         if (!Deadline.in(timeout, lab.time()).await(MIN_INTERVAL, isOver)) {
-            throw LabException.unavailable(
-                    "the relay did not open the peer port of %s: see %s"
-                            .formatted(node.name(), lab.faultDaemon().log()));
+            throw LabException.unavailable("the relay did not open the peer port of %s: see %s"
+                    .formatted(node.name(), lab.faultDaemon().log()));
         }
     }
 
@@ -166,52 +161,42 @@ public final class HealthWaiter {
         if (nonMemberFix.isEmpty() && lab.driver() instanceof MachineDriver machines) {
             var diagnosis = MachineDiagnosis.of(machines.shell(node));
             if (!diagnosis.isEmpty()) {
-                return LabException.unavailable(
-                        diagnosis.explain(node.name() + " died right after its start"));
+                return LabException.unavailable(diagnosis.explain(node.name() + " died right after its start"));
             }
         }
         var log = log(node);
-        var lines =
-                logTail(node).stream()
-                        .map(line -> "  " + line)
-                        .collect(Collectors.joining(System.lineSeparator()));
-        return LabException.unavailable(
-                "%s died right after its start (%s); its log, %s, ends:%n%s"
-                        .formatted(
-                                node.name(),
-                                nonMemberFix.orElse("try `labctl doctor`"),
-                                log,
-                                lines.isEmpty() ? "  (no output since this start)" : lines));
+        var lines = logTail(node).stream().map(line -> "  " + line).collect(Collectors.joining(System.lineSeparator()));
+        return LabException.unavailable("%s died right after its start (%s); its log, %s, ends:%n%s"
+                .formatted(
+                        node.name(),
+                        nonMemberFix.orElse("try `labctl doctor`"),
+                        log,
+                        lines.isEmpty() ? "  (no output since this start)" : lines));
     }
 
     /** The end of the log; a Go panic has its reason before a long stack trace. */
     private List<String> logTail(NodeSpec node) {
         var lines = lab.logSinceLaunch(node, 20 * LOG_LINES);
-        var panic =
-                lines.stream().dropWhile(it -> !it.startsWith("panic: ")).limit(LOG_LINES).toList();
-        return panic.isEmpty()
-                ? lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())
-                : panic;
+        var panic = lines.stream()
+                .dropWhile(it -> !it.startsWith("panic: "))
+                .limit(LOG_LINES)
+                .toList();
+        return panic.isEmpty() ? lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()) : panic;
     }
 
     private LabException timedOut(LabStatus probe) {
-        var why =
-                probe.reports().stream()
-                        .map(this::explain)
-                        .collect(Collectors.joining(System.lineSeparator()));
+        var why = probe.reports().stream().map(this::explain).collect(Collectors.joining(System.lineSeparator()));
         return LabException.unhealthy(
-                ("the cluster is not healthy after %d s:%n%s%s%n"
-                                + "Try `labctl status`, `labctl doctor`.")
+                ("the cluster is not healthy after %d s:%n%s%s%n" + "Try `labctl status`, `labctl doctor`.")
                         .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
     }
 
     /** Members outside the lab count towards quorum too, and labctl does not start them. */
     private String quorumShortfall(LabStatus probe) {
-        var responding =
-                probe.reports().stream()
-                        .filter(it -> RESPONDING.contains(it.health()))
-                        .map(NodeReport::node)
-                        .toList();
+        var responding = probe.reports().stream()
+                .filter(it -> RESPONDING.contains(it.health()))
+                .map(NodeReport::node)
+                .toList();
         return responding.stream()
                 .flatMap(node -> LabMembership.fetch(lab, node).stream())
                 .findFirst()

@@ -17,12 +17,9 @@ public record LabCertificates(LiveLab lab) {
     public List<CertSubject> subjects() {
         if (!lab.authority().exists()) {
             throw LabException.invalid(
-                    "this lab has no certificates: run `labctl up --tls`, or `labctl certs"
-                            + " create`");
+                    "this lab has no certificates: run `labctl up --tls`, or `labctl certs" + " create`");
         }
-        return Stream.concat(
-                        nodes().flatMap(it -> it.subjects().stream()),
-                        lab.authority().clients().stream())
+        return Stream.concat(nodes().flatMap(it -> it.subjects().stream()), lab.authority().clients().stream())
                 .toList();
     }
 
@@ -31,8 +28,7 @@ public record LabCertificates(LiveLab lab) {
         var all = subjects();
         for (var name : names) {
             if (all.stream().noneMatch(it -> it.matches(name))) {
-                throw LabException.invalid(
-                        "no certificate is called '%s': see `labctl certs show`".formatted(name));
+                throw LabException.invalid("no certificate is called '%s': see `labctl certs show`".formatted(name));
             }
         }
         return all.stream().filter(it -> names.stream().anyMatch(it::matches)).toList();

@@ -19,7 +19,9 @@ record MemberEditor(LiveLab lab, NodeClient client) {
 
     RemoteMember add(NodeSpec node, boolean learner) throws InterruptedException {
         try {
-            return changer(RetryLoop.TIMEOUT).add(List.of(lab.urls(node).peer()), learner).member();
+            return changer(RetryLoop.TIMEOUT)
+                    .add(List.of(lab.urls(node).peer()), learner)
+                    .member();
         } catch (IOException | GatewayException e) {
             throw new LabException(LabException.Kind.UNAVAILABLE, client.explain(e), e);
         }

@@ -25,15 +25,13 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
      * @param launched the nodes just started, which may die immediately
      * @return whether to wait, either for a leader or for the diagnosis of a dead node
      */
-    boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running)
-            throws InterruptedException {
+    boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running) throws InterruptedException {
         if (running.size() == lab.lab().nodes().size()) {
             return true;
         }
-        var shortage =
-                membership(launched, running)
-                        .map(it -> it.quorumShortfall(running))
-                        .orElseGet(() -> byNodes(running));
+        var shortage = membership(launched, running)
+                .map(it -> it.quorumShortfall(running))
+                .orElseGet(() -> byNodes(running));
         if (shortage.isEmpty() || anyDied(launched)) {
             return true;
         }
@@ -48,13 +46,10 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
     private Optional<LabMembership> membership(List<NodeSpec> launched, List<NodeSpec> running)
             throws InterruptedException {
         var known = new AtomicReference<Optional<LabMembership>>(Optional.empty());
-        Deadline.in(TIMEOUT, lab.time())
-                .await(
-                        POLL_INTERVAL,
-                        () -> {
-                            known.set(firstResponse(running));
-                            return known.get().isPresent() || anyDied(launched);
-                        });
+        Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, () -> {
+            known.set(firstResponse(running));
+            return known.get().isPresent() || anyDied(launched);
+        });
         return known.get();
     }
 

@@ -64,10 +64,7 @@ public final class ReplaceAction {
             new HealthWaiter(lab, progress, timeout).await(members(status, node));
         } catch (LabException e) {
             throw new LabException(
-                    e.kind(),
-                    "%s%n`labctl replace %s` resumes from here."
-                            .formatted(e.getMessage(), node.name()),
-                    e);
+                    e.kind(), "%s%n`labctl replace %s` resumes from here.".formatted(e.getMessage(), node.name()), e);
         }
     }
 
@@ -100,24 +97,24 @@ public final class ReplaceAction {
         return status.leader().stream()
                 .filter(report -> !report.node().equals(node))
                 .findFirst()
-                .or(() -> others(status, node).stream().filter(NodeReport::isActive).findFirst())
-                .orElseThrow(
-                        () ->
-                                LabException.refused(
-                                        ("no other member of the cluster is there to take %s's data"
-                                             + " from: see `labctl status`, and start the others"
-                                             + " with `labctl up`")
-                                                .formatted(node.name())))
+                .or(() -> others(status, node).stream()
+                        .filter(NodeReport::isActive)
+                        .findFirst())
+                .orElseThrow(() -> LabException.refused(("no other member of the cluster is there to take %s's data"
+                                + " from: see `labctl status`, and start the others"
+                                + " with `labctl up`")
+                        .formatted(node.name())))
                 .node();
     }
 
     private static List<NodeReport> others(LabStatus status, NodeSpec node) {
-        return status.reports().stream().filter(report -> !report.node().equals(node)).toList();
+        return status.reports().stream()
+                .filter(report -> !report.node().equals(node))
+                .toList();
     }
 
     /** Removes the member and disarms its corruption alarm. */
-    private void remove(MemberEditor changer, LabStatus status, NodeSpec node)
-            throws InterruptedException {
+    private void remove(MemberEditor changer, LabStatus status, NodeSpec node) throws InterruptedException {
         var client = changer.client();
         var membership = LabMembership.require(lab, contactNode(status, node));
         var own = changer.member(node);
@@ -134,16 +131,14 @@ public final class ReplaceAction {
     }
 
     private void check(LabStatus status, NodeSpec node, LabMembership membership) {
-        var up =
-                status.reports().stream()
-                        .filter(NodeReport::isActive)
-                        .map(NodeReport::node)
-                        .toList();
+        var up = status.reports().stream()
+                .filter(NodeReport::isActive)
+                .map(NodeReport::node)
+                .toList();
         if (QuorumGuard.remove(membership.count(up), up.contains(node))
                 instanceof QuorumVerdict.Refused(var reason, var fix)) {
             throw LabException.refused(
-                    "replacing %s now could cost the quorum. %s Instead: %s."
-                            .formatted(node.name(), reason, fix));
+                    "replacing %s now could cost the quorum. %s Instead: %s.".formatted(node.name(), reason, fix));
         }
     }
 

@@ -46,7 +46,8 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
 
     /** The same with these loopback addresses; macOS has none of them until they are configured. */
     static ReservedSubnet reserveFirst(List<String> prefixes, LoopbackAddresses loopback) {
-        var net = prefixes.stream().flatMap(prefix -> tryReserve(prefix).stream()).findFirst();
+        var net =
+                prefixes.stream().flatMap(prefix -> tryReserve(prefix).stream()).findFirst();
         if (net.isEmpty()) {
             loopback.check(addresses(prefixes.getFirst()));
             throw none();
@@ -55,13 +56,14 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     }
 
     private static List<String> addresses(String prefix) {
-        return IntStream.rangeClosed(HOLDER, LAST_NODE).mapToObj(it -> prefix + it).toList();
+        return IntStream.rangeClosed(HOLDER, LAST_NODE)
+                .mapToObj(it -> prefix + it)
+                .toList();
     }
 
     private static LabException none() {
         return LabException.invalid(
-                ("no loopback network is free for a temporary lab: port %d or %d is in use on every"
-                                + " address")
+                ("no loopback network is free for a temporary lab: port %d or %d is in use on every" + " address")
                         .formatted(Ports.STANDARD.client(), Ports.STANDARD.peer()));
     }
 
@@ -77,10 +79,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     private static boolean isFree(String prefix) {
         return IntStream.rangeClosed(FIRST_NODE, LAST_NODE)
                 .mapToObj(number -> prefix + number)
-                .allMatch(
-                        it ->
-                                canListen(it, Ports.STANDARD.client())
-                                        && canListen(it, Ports.STANDARD.peer()));
+                .allMatch(it -> canListen(it, Ports.STANDARD.client()) && canListen(it, Ports.STANDARD.peer()));
     }
 
     private static boolean canListen(String address, int port) {
@@ -123,12 +122,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     List<NodeSpec> adopt(List<NodeSpec> nodes) {
         var lan = prefix.replace("127.0.", "10.2.");
         return IntStream.range(0, nodes.size())
-                .mapToObj(
-                        i ->
-                                new NodeSpec(
-                                        nodes.get(i).name(),
-                                        prefix + (FIRST_NODE + i),
-                                        lan + (FIRST_NODE + i)))
+                .mapToObj(i -> new NodeSpec(nodes.get(i).name(), prefix + (FIRST_NODE + i), lan + (FIRST_NODE + i)))
                 .toList();
     }
 

@@ -68,16 +68,14 @@ public final class RestoreAction {
 
     private void checkNew() {
         if (!isPossibleOn(lab.driver())) {
-            throw LabException.invalid(
-                    "--from is not possible on the driver %s; use local, netns or vagrant"
-                            .formatted(lab.driver().name()));
+            throw LabException.invalid("--from is not possible on the driver %s; use local, netns or vagrant"
+                    .formatted(lab.driver().name()));
         }
         if (lab.driver() instanceof MachineDriver) {
             return; // machines may exist before their first start; DataUploader checks them
         }
         if (lab.folder().isRecorded()) {
-            throw refused(
-                    "a lab exists here: remove it with `labctl down`, or take another --seat");
+            throw refused("a lab exists here: remove it with `labctl down`, or take another --seat");
         }
         for (var node : nodes) {
             if (Files.exists(data(node))) {
@@ -88,14 +86,13 @@ public final class RestoreAction {
 
     private void restore(SnapshotTool snapshot, NodeSpec node, Path staging) {
         progress.stage(node.name(), "restoring");
-        snapshot.restore(
-                List.of(
-                        "--name=" + node.name(),
-                        "--data-dir=" + staging.resolve(node.name()),
-                        "--initial-cluster="
-                                + BootstrapConfig.newCluster(lab.lab(), lab.driver()).cluster(),
-                        "--initial-cluster-token=" + lab.lab().token(),
-                        "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
+        snapshot.restore(List.of(
+                "--name=" + node.name(),
+                "--data-dir=" + staging.resolve(node.name()),
+                "--initial-cluster="
+                        + BootstrapConfig.newCluster(lab.lab(), lab.driver()).cluster(),
+                "--initial-cluster-token=" + lab.lab().token(),
+                "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
     }
 
     private Path data(NodeSpec node) {

@@ -34,10 +34,9 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
         var turtled = isEtcd ? lab.programs().findTurtled() : Optional.of(program());
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
-            throw failure(
-                    ("etcd cannot read %s. If an earlier build of turtled saved it, create a"
-                                    + " turtled lab from it and save it again")
-                            .formatted(file));
+            throw failure(("etcd cannot read %s. If an earlier build of turtled saved it, create a"
+                            + " turtled lab from it and save it again")
+                    .formatted(file));
         }
         return warnings.lines().toList();
     }
@@ -73,17 +72,11 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
 
     private static Path toolBeside(Path etcd) {
         return ProgramLocator.restoreToolBeside(etcd)
-                .orElseThrow(
-                        () ->
-                                failure(
-                                        "no etcdutl or etcdctl beside %s: apt install etcd-client"
-                                                .formatted(etcd)));
+                .orElseThrow(() -> failure("no etcdutl or etcdctl beside %s: apt install etcd-client".formatted(etcd)));
     }
 
     private ShellOutput run(Path program, String subcommand, List<String> flags) {
-        var args =
-                new ArrayList<>(
-                        List.of(program.toString(), "snapshot", subcommand, file.toString()));
+        var args = new ArrayList<>(List.of(program.toString(), "snapshot", subcommand, file.toString()));
         args.addAll(flags);
         var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.lab().heap());
         return new LocalShell(TIMEOUT).run(ShellCommand.of(args).with(environment));

@@ -90,16 +90,14 @@ public final class StartAction {
     }
 
     private void checkAllProvisioned(Map<NodeSpec, NodeState> states) {
-        var missing =
-                states.entrySet().stream()
-                        .filter(node -> !node.getValue().provisioned())
-                        .map(node -> node.getKey().name())
-                        .sorted()
-                        .collect(Collectors.joining(", "));
+        var missing = states.entrySet().stream()
+                .filter(node -> !node.getValue().provisioned())
+                .map(node -> node.getKey().name())
+                .sorted()
+                .collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
             throw LabException.refused(
-                    "not provisioned yet: %s. No daemon starts before all are: run `labctl up`."
-                            .formatted(missing));
+                    "not provisioned yet: %s. No daemon starts before all are: run `labctl up`.".formatted(missing));
         }
     }
 
@@ -113,29 +111,24 @@ public final class StartAction {
         for (var node : nodes) {
             var process = found.get(node);
             if (process != null && process.paused()) {
-                throw LabException.refused(
-                        "%s is paused: run `labctl resume %s`".formatted(node.name(), node.name()));
+                throw LabException.refused("%s is paused: run `labctl resume %s`".formatted(node.name(), node.name()));
             }
         }
     }
 
     /** All, or none: what did not run before is stopped when one of them cannot be launched. */
-    private void launchAll(List<NodeSpec> nodes, Map<NodeSpec, NodeProcess> found)
-            throws InterruptedException {
+    private void launchAll(List<NodeSpec> nodes, Map<NodeSpec, NodeProcess> found) throws InterruptedException {
         var launched = new ConcurrentLinkedQueue<NodeSpec>();
         try {
-            InParallel.forEach(
-                    nodes,
-                    node -> {
-                        if (found.containsKey(node)) {
-                            progress.stage(node.name(), "running already");
-                        } else {
-                            new RejoinConfigurer(lab, progress)
-                                    .configure(node, running(List.of(), found));
-                            launch(node);
-                            launched.add(node);
-                        }
-                    });
+            InParallel.forEach(nodes, node -> {
+                if (found.containsKey(node)) {
+                    progress.stage(node.name(), "running already");
+                } else {
+                    new RejoinConfigurer(lab, progress).configure(node, running(List.of(), found));
+                    launch(node);
+                    launched.add(node);
+                }
+            });
         } catch (LabException e) {
             stop(List.copyOf(launched), e);
             throw e;

@@ -41,9 +41,8 @@ public final class StopAction {
         var stillRunning = stop(nodes);
         if (!stillRunning.isEmpty()) {
             var names = stillRunning.stream().map(NodeSpec::name).collect(Collectors.joining(" "));
-            throw LabException.unavailable(
-                    "still running %d s after SIGTERM: %s. `labctl kill %s` ends them at once."
-                            .formatted(timeout.toSeconds(), names, names));
+            throw LabException.unavailable("still running %d s after SIGTERM: %s. `labctl kill %s` ends them at once."
+                    .formatted(timeout.toSeconds(), names, names));
         }
     }
 

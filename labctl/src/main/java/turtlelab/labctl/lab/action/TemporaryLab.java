@@ -51,15 +51,7 @@ public final class TemporaryLab implements AutoCloseable {
      */
     public static TemporaryLab open(Engine engine, String heap, int count) {
         return open(
-                net ->
-                        new Lab(
-                                "local",
-                                engine,
-                                "spare",
-                                heap,
-                                Ports.STANDARD,
-                                "none",
-                                net.nodes(engine.id(), count)));
+                net -> new Lab("local", engine, "spare", heap, Ports.STANDARD, "none", net.nodes(engine.id(), count)));
     }
 
     /** Allocates a short-lived lab that differs from this one only in its addresses. */
@@ -96,8 +88,7 @@ public final class TemporaryLab implements AutoCloseable {
      * must close its labs.
      */
     public static CtrlCHandler closedAtCtrlC(ProgressReporter progress) {
-        return CtrlCHandler.interruptsThisThread(
-                () -> progress.note("labctl: interrupted: removing its labs"));
+        return CtrlCHandler.interruptsThisThread(() -> progress.note("labctl: interrupted: removing its labs"));
     }
 
     /** Destroys the lab, even if the thread was interrupted. */
@@ -121,8 +112,7 @@ public final class TemporaryLab implements AutoCloseable {
      * Prefers the record to the plan, since another labctl may have added nodes. The daemons are
      * killed: the data is not needed, and in a graceful stop the last would wait for the others.
      */
-    private static void remove(LabFolder folder, Optional<Lab> planned)
-            throws InterruptedException {
+    private static void remove(LabFolder folder, Optional<Lab> planned) throws InterruptedException {
         var recorded = folder.recorded().or(() -> planned);
         if (recorded.isPresent()) {
             var lab = LiveLab.on(recorded.get(), folder);

@@ -43,8 +43,7 @@ public final class KubeControlPlane {
         this.folder = lab.folder().path().resolve("kube.d"); // no node can have this name
         this.credentials = new KubeCredentials(folder);
         this.apiserver = new KubeProcess("kube-apiserver", folder.resolve("apiserver"));
-        this.controllers =
-                new KubeProcess("kube-controller-manager", folder.resolve("controllers"));
+        this.controllers = new KubeProcess("kube-controller-manager", folder.resolve("controllers"));
     }
 
     /**
@@ -52,27 +51,19 @@ public final class KubeControlPlane {
      *
      * @param flags more flags of the apiserver
      */
-    public record Options(
-            Optional<Integer> port,
-            boolean withControllers,
-            List<String> flags,
-            Duration timeout) {}
+    public record Options(Optional<Integer> port, boolean withControllers, List<String> flags, Duration timeout) {}
 
     /** Starts what is not running, and waits until it is ready. */
-    public void start(Options options, ProgressReporter progress)
-            throws IOException, InterruptedException {
+    public void start(Options options, ProgressReporter progress) throws IOException, InterruptedException {
         var program = apiserver.locate(lab.programs());
         var manager =
-                Optional.of(controllers)
-                        .filter(_ -> options.withControllers)
-                        .map(it -> it.locate(lab.programs()));
+                Optional.of(controllers).filter(_ -> options.withControllers).map(it -> it.locate(lab.programs()));
         var deadline = Deadline.in(options.timeout, lab.time());
         if (apiserver.process().isEmpty()) {
             prepare(options.port.orElse(port()));
             apiserver.start(program, apiserverFlags(options.flags));
         } else if (!options.flags.isEmpty() || options.port.orElse(port()) != port()) {
-            throw LabException.refused(
-                    "kube-apiserver is running: `labctl kube down` first, which keeps its objects");
+            throw LabException.refused("kube-apiserver is running: `labctl kube down` first, which keeps its objects");
         }
         await(apiserver, "/readyz", deadline, progress);
         if (manager.isPresent()) {
@@ -85,21 +76,15 @@ public final class KubeControlPlane {
                             "--flex-volume-plugin-dir=" + controllers.home().resolve("plugins"),
                             "--root-ca-file=" + credentials.certificate("ca"),
                             "--service-account-private-key-file=" + credentials.key("tokens")));
-            await(
-                    controllers,
-                    "/api/v1/namespaces/default/serviceaccounts/default",
-                    deadline,
-                    progress);
+            await(controllers, "/api/v1/namespaces/default/serviceaccounts/default", deadline, progress);
         }
     }
 
     private void prepare(int port) throws InterruptedException {
         if (new ClusterProbe(lab).settle().leader().isEmpty()) {
-            throw LabException.unhealthy(
-                    "the lab has no leader: run `labctl up`, or see `labctl status`");
+            throw LabException.unhealthy("the lab has no leader: run `labctl up`, or see `labctl status`");
         }
-        var check =
-                new PortCheck(apiserver.name(), host(), port).check("choose another with --port");
+        var check = new PortCheck(apiserver.name(), host(), port).check("choose another with --port");
         if (check.isProblem()) {
             throw LabException.refused(check.what() + ": " + check.fix());
         }
@@ -108,46 +93,41 @@ public final class KubeControlPlane {
     }
 
     private List<String> apiserverFlags(List<String> more) {
-        var flags =
-                new ArrayList<>(
-                        List.of(
-                                "--etcd-servers=" + lab.endpoints(),
-                                "--bind-address=" + host(),
-                                "--advertise-address=" + host(),
-                                "--secure-port=" + port(),
-                                "--endpoint-reconciler-type=none",
-                                "--service-cluster-ip-range=10.96.0.0/24",
-                                "--authorization-mode=RBAC",
-                                "--anonymous-auth=false",
-                                "--client-ca-file=" + credentials.certificate("ca"),
-                                "--tls-cert-file=" + credentials.certificate("apiserver"),
-                                "--tls-private-key-file=" + credentials.key("apiserver"),
-                                "--service-account-issuer=" + url(),
-                                "--service-account-key-file=" + credentials.certificate("tokens"),
-                                "--service-account-signing-key-file=" + credentials.key("tokens")));
+        var flags = new ArrayList<>(List.of(
+                "--etcd-servers=" + lab.endpoints(),
+                "--bind-address=" + host(),
+                "--advertise-address=" + host(),
+                "--secure-port=" + port(),
+                "--endpoint-reconciler-type=none",
+                "--service-cluster-ip-range=10.96.0.0/24",
+                "--authorization-mode=RBAC",
+                "--anonymous-auth=false",
+                "--client-ca-file=" + credentials.certificate("ca"),
+                "--tls-cert-file=" + credentials.certificate("apiserver"),
+                "--tls-private-key-file=" + credentials.key("apiserver"),
+                "--service-account-issuer=" + url(),
+                "--service-account-key-file=" + credentials.certificate("tokens"),
+                "--service-account-signing-key-file=" + credentials.key("tokens")));
         if (lab.lab().tls()) {
             var root = lab.authority().files(CertSubject.ROOT);
-            flags.addAll(
-                    List.of(
-                            "--etcd-cafile=" + root.caFile(),
-                            "--etcd-certfile=" + root.certificate(),
-                            "--etcd-keyfile=" + root.key()));
+            flags.addAll(List.of(
+                    "--etcd-cafile=" + root.caFile(),
+                    "--etcd-certfile=" + root.certificate(),
+                    "--etcd-keyfile=" + root.key()));
         }
         flags.addAll(more);
         return flags;
     }
 
-    private void await(
-            KubeProcess program, String path, Deadline deadline, ProgressReporter progress)
+    private void await(KubeProcess program, String path, Deadline deadline, ProgressReporter progress)
             throws IOException, InterruptedException {
         progress.stage(program.name(), "starting");
         var tls = credentials.admin();
         for (var error = probe(path, tls); error.isPresent(); error = probe(path, tls)) {
             program.requireRunning();
             if (deadline.isOver()) {
-                throw LabException.unhealthy(
-                        "%s runs, but is not ready (%s): see %s and `labctl status`"
-                                .formatted(program.name(), error.get(), program.log()));
+                throw LabException.unhealthy("%s runs, but is not ready (%s): see %s and `labctl status`"
+                        .formatted(program.name(), error.get(), program.log()));
             }
             lab.time().pause(Duration.ofMillis(250));
         }
@@ -157,18 +137,13 @@ public final class KubeControlPlane {
     /** Why a request fails; empty if it succeeds. */
     private Optional<String> probe(String path, Tls tls) {
         try {
-            var reply =
-                    SimpleHttp.forMembers(tls, PROBE_TIMEOUT)
-                            .send(SimpleHttp.Request.get(url() + path));
-            var failed =
-                    reply.body()
-                            .lines()
-                            .filter(it -> it.startsWith("[-]"))
-                            .map(it -> it.substring(3).replaceFirst(":.*", ""))
-                            .findFirst();
-            return reply.status() == 200
-                    ? Optional.empty()
-                    : Optional.of(failed.orElse("status " + reply.status()));
+            var reply = SimpleHttp.forMembers(tls, PROBE_TIMEOUT).send(SimpleHttp.Request.get(url() + path));
+            var failed = reply.body()
+                    .lines()
+                    .filter(it -> it.startsWith("[-]"))
+                    .map(it -> it.substring(3).replaceFirst(":.*", ""))
+                    .findFirst();
+            return reply.status() == 200 ? Optional.empty() : Optional.of(failed.orElse("status " + reply.status()));
         } catch (IOException e) {
             return Optional.of(IoErrors.describe(e));
         }
@@ -181,16 +156,13 @@ public final class KubeControlPlane {
         }
         var list = url() + "/api/v1/namespaces/default/configmaps?resourceVersion=0";
         try {
-            return Optional.of(
-                            SimpleHttp.forMembers(credentials.admin(), PROBE_TIMEOUT)
-                                    .send(SimpleHttp.Request.get(list)))
+            return Optional.of(SimpleHttp.forMembers(credentials.admin(), PROBE_TIMEOUT)
+                            .send(SimpleHttp.Request.get(list)))
                     .filter(it -> it.status() == 200)
                     .map(it -> Json.read(it.body()).path("items"))
-                    .map(
-                            items ->
-                                    items.valueStream()
-                                            .map(it -> it.at("/metadata/name").asText())
-                                            .toList());
+                    .map(items -> items.valueStream()
+                            .map(it -> it.at("/metadata/name").asText())
+                            .toList());
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -202,12 +174,11 @@ public final class KubeControlPlane {
 
     /** The variables that keep kubectl out of the user's own configuration and cache. */
     public SortedMap<String, String> environment() {
-        return new TreeMap<>(
-                Map.of(
-                        "KUBECONFIG",
-                        credentials.kubeconfig().toString(),
-                        "KUBECACHEDIR",
-                        folder.resolve("cache").toString()));
+        return new TreeMap<>(Map.of(
+                "KUBECONFIG",
+                credentials.kubeconfig().toString(),
+                "KUBECACHEDIR",
+                folder.resolve("cache").toString()));
     }
 
     /** A line for each program that was started. */
@@ -223,14 +194,13 @@ public final class KubeControlPlane {
         if (process.isEmpty()) {
             return "stopped; see " + program.log();
         }
-        var state =
-                program.equals(apiserver)
-                        ? probe("/readyz", credentials.admin())
-                                        .map("not ready (%s)"::formatted)
-                                        .orElse("ready")
-                                + " at "
-                                + url()
-                        : "running";
+        var state = program.equals(apiserver)
+                ? probe("/readyz", credentials.admin())
+                                .map("not ready (%s)"::formatted)
+                                .orElse("ready")
+                        + " at "
+                        + url()
+                : "running";
         return state + ", PID " + process.get().pid();
     }
 

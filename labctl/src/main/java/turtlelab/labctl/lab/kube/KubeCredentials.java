@@ -12,8 +12,7 @@ import turtlelab.labctl.cert.LabCa;
 
 /** The control plane's certificates and kubeconfig. Their CA gives no access to etcd. */
 record KubeCredentials(Path folder) {
-    private static final String KUBECONFIG =
-"""
+    private static final String KUBECONFIG = """
 apiVersion: v1
 kind: Config
 current-context: turtle-lab
@@ -26,19 +25,13 @@ users: [{name: admin, user: {client-certificate: admin.pem, client-key: admin.ke
     void create(String host, int port) {
         if (Files.notExists(kubeconfig())) {
             var expiry = Instant.now().plus(LabCa.DEFAULT_VALIDITY);
-            var ca =
-                    CertificateIssuer.createCa(
-                            new CertificateIssuer.Request(
-                                    "Turtle Lab", "kubernetes", List.of(), expiry));
+            var ca = CertificateIssuer.createCa(
+                    new CertificateIssuer.Request("Turtle Lab", "kubernetes", List.of(), expiry));
             ca.write(certificate("ca"), key("ca"));
-            for (var request :
-                    List.of(
-                            new CertificateIssuer.Request(
-                                    "system:masters", "admin", List.of(), expiry),
-                            new CertificateIssuer.Request(
-                                    "Turtle Lab", "apiserver", List.of(host), expiry),
-                            new CertificateIssuer.Request(
-                                    "Turtle Lab", "tokens", List.of(), expiry))) {
+            for (var request : List.of(
+                    new CertificateIssuer.Request("system:masters", "admin", List.of(), expiry),
+                    new CertificateIssuer.Request("Turtle Lab", "apiserver", List.of(host), expiry),
+                    new CertificateIssuer.Request("Turtle Lab", "tokens", List.of(), expiry))) {
                 var name = request.commonName();
                 new CertificateIssuer(ca)
                         .issue(request, CertificateIssuer.newKeys())

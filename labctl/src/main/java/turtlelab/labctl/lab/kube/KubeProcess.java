@@ -27,12 +27,9 @@ record KubeProcess(String name, Path home) {
     Path locate(ProgramLocator programs) {
         return programs.onPath(name)
                 .map(Path::toAbsolutePath)
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        ("no %s on the PATH: run `labctl tools"
-                                                        + " install kubernetes` (for Linux only)")
-                                                .formatted(name)));
+                .orElseThrow(() -> LabException.invalid(
+                        ("no %s on the PATH: run `labctl tools" + " install kubernetes` (for Linux only)")
+                                .formatted(name)));
     }
 
     /** Starts it with a new log, unless it is running. */
@@ -43,22 +40,17 @@ record KubeProcess(String name, Path home) {
             new DetachedProcess(home, log())
                     .launch(
                             List.of(),
-                            ShellCommand.of(
-                                    Stream.concat(Stream.of(program.toString()), flags.stream())
-                                            .toList()));
+                            ShellCommand.of(Stream.concat(Stream.of(program.toString()), flags.stream())
+                                    .toList()));
         }
     }
 
     void requireRunning() throws IOException {
         if (process().isEmpty()) {
             try (var lines = Files.lines(log(), StandardCharsets.ISO_8859_1)) {
-                throw LabException.unavailable(
-                        "%s exited; its log, %s, ends:%n  %s"
-                                .formatted(
-                                        name,
-                                        log(),
-                                        lines.filter(it -> !it.isBlank())
-                                                .reduce("", (_, last) -> last)));
+                throw LabException.unavailable("%s exited; its log, %s, ends:%n  %s"
+                        .formatted(
+                                name, log(), lines.filter(it -> !it.isBlank()).reduce("", (_, last) -> last)));
             }
         }
     }

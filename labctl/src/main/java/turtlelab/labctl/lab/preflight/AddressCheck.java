@@ -28,8 +28,10 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     /** The findings for these stopped nodes; remote nodes are skipped. */
     public List<Diagnostic> findings(List<NodeSpec> nodes) {
         var local = nodes.stream().filter(this::usesLoopback).toList();
-        var lacking = loopback.missing(local.stream().map(this::address).distinct().toList());
-        var findings = new ArrayList<Diagnostic>(loopback.problem(lacking).stream().toList());
+        var lacking =
+                loopback.missing(local.stream().map(this::address).distinct().toList());
+        var findings =
+                new ArrayList<Diagnostic>(loopback.problem(lacking).stream().toList());
         local.stream()
                 .filter(node -> !lacking.contains(address(node)))
                 .flatMap(node -> isLocal(node) ? checkPorts(node) : checkPublishedPorts(node))
@@ -59,10 +61,9 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
 
     private Stream<Diagnostic> checkPublishedPorts(NodeSpec node) {
         var ports = lab.lab().ports();
-        var published =
-                Stream.of(ports.client(), ports.peer())
-                        .map(it -> published(node, it).getPort())
-                        .toList();
+        var published = Stream.of(ports.client(), ports.peer())
+                .map(it -> published(node, it).getPort())
+                .toList();
         published.forEach(port -> awaitRelease(node, port));
         return check(node, published.stream(), "");
     }
@@ -71,13 +72,9 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
         var ports = lab.lab().ports();
         var alternative = lab.folder().isRecorded() ? "" : ALTERNATIVE;
         lab.faultDaemon().relayModeOf(node).of(ports).forEach(port -> awaitRelease(node, port));
-        var backendPorts =
-                lab.faultDaemon().relayMode().orElse(RelayMode.NONE).of(ports).stream()
-                        .map(RelayMode::backendPort);
-        return check(
-                node,
-                Stream.concat(Stream.of(ports.client(), ports.peer()), backendPorts),
-                alternative);
+        var backendPorts = lab.faultDaemon().relayMode().orElse(RelayMode.NONE).of(ports).stream()
+                .map(RelayMode::backendPort);
+        return check(node, Stream.concat(Stream.of(ports.client(), ports.peer()), backendPorts), alternative);
     }
 
     /** A port in use is no problem if another labctl has started the node meanwhile. */
@@ -92,9 +89,8 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
             Deadline.in(Duration.ofSeconds(5), lab.time())
                     .await(
                             Duration.ofMillis(20),
-                            () ->
-                                    HostPorts.canListen(address(node), port)
-                                            || lab.process(node).isPresent());
+                            () -> HostPorts.canListen(address(node), port)
+                                    || lab.process(node).isPresent());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -39,14 +39,14 @@ public final class ConnectionOwners {
     /** The pid of the process that has connected from one address to the other. */
     public Optional<Long> find(InetSocketAddress from, InetSocketAddress to) {
         if (!ProcSockets.areListed()) {
-            return Lsof.pids(from, "ESTABLISHED").stream().filter(pids.get()::contains).findFirst();
+            return Lsof.pids(from, "ESTABLISHED").stream()
+                    .filter(pids.get()::contains)
+                    .findFirst();
         }
         var connection = ProcSockets.encode(from) + ProcSockets.encode(to);
         var scan = latest;
         var owner =
-                clock.since(scan.nanos()).compareTo(MAX_AGE) < 0
-                        ? scan.owners().get(connection)
-                        : null;
+                clock.since(scan.nanos()).compareTo(MAX_AGE) < 0 ? scan.owners().get(connection) : null;
         for (long last = scan.number() + MAX_SCANS; owner == null && scan.number() < last; ) {
             scan = scanAfter(scan);
             owner = scan.owners().get(connection);

@@ -30,11 +30,10 @@ public record LabPreflight(LiveLab lab) {
      */
     public void checkIdle(List<NodeSpec> nodes) {
         var addressCheck = new AddressCheck(lab);
-        check(
-                nodes.stream()
-                        .filter(node -> addressCheck.isLocal(node) || lab.hasLocalFiles(node))
-                        .filter(node -> lab.process(node).isEmpty())
-                        .toList());
+        check(nodes.stream()
+                .filter(node -> addressCheck.isLocal(node) || lab.hasLocalFiles(node))
+                .filter(node -> lab.process(node).isEmpty())
+                .toList());
     }
 
     private List<Diagnostic> findings(List<NodeSpec> nodes) {
@@ -54,13 +53,11 @@ public record LabPreflight(LiveLab lab) {
     private List<Diagnostic> ofOtherEngine(List<NodeSpec> nodes) {
         return nodes.stream()
                 .filter(lab::hasLocalFiles)
-                .flatMap(
-                        it ->
-                                lab
-                                        .lab()
-                                        .engine()
-                                        .dataDirError(lab.driver().location(it).data())
-                                        .stream())
+                .flatMap(it -> lab
+                        .lab()
+                        .engine()
+                        .dataDirError(lab.driver().location(it).data())
+                        .stream())
                 .map(what -> Diagnostic.problem(what, ""))
                 .toList();
     }

@@ -23,11 +23,10 @@ public record LeftoverDataCheck(LiveLab lab) {
     /** The findings for those of these nodes that are new to the lab. */
     public List<Diagnostic> findings(List<NodeSpec> nodes) {
         var recorded = lab.folder().recorded();
-        var fresh =
-                nodes.stream()
-                        .filter(lab::hasLocalFiles)
-                        .filter(it -> !recorded.map(Lab::nodes).orElse(List.of()).contains(it))
-                        .toList();
+        var fresh = nodes.stream()
+                .filter(lab::hasLocalFiles)
+                .filter(it -> !recorded.map(Lab::nodes).orElse(List.of()).contains(it))
+                .toList();
         var clusters = fresh.stream().map(this::cluster).distinct().toList();
         boolean fit = recorded.isEmpty() && clusters.size() == 1;
         return fit

@@ -19,8 +19,7 @@ public record LoopbackAddresses(boolean isMac, Predicate<String> has) {
     /** Those that this machine has now. */
     public static LoopbackAddresses ofThisMachine() {
         var system = System.getProperty("os.name", "");
-        return new LoopbackAddresses(
-                system.startsWith("Mac"), it -> HostPorts.canListen(it, ANY_PORT));
+        return new LoopbackAddresses(system.startsWith("Mac"), it -> HostPorts.canListen(it, ANY_PORT));
     }
 
     /**
@@ -43,10 +42,9 @@ public record LoopbackAddresses(boolean isMac, Predicate<String> has) {
     Optional<Diagnostic> problem(List<String> addresses) {
         return addresses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Diagnostic.problem(
-                                "this machine does not have " + String.join(", ", addresses),
-                                isMac ? aliases(addresses) : "sudo ip link set lo up"));
+                : Optional.of(Diagnostic.problem(
+                        "this machine does not have " + String.join(", ", addresses),
+                        isMac ? aliases(addresses) : "sudo ip link set lo up"));
     }
 
     private static String aliases(List<String> addresses) {

@@ -22,15 +22,13 @@ record OtherLab(Path folder, Optional<Seat> seat) {
         try {
             var home = Files.readSymbolicLink(Path.of("/proc/" + pid + "/cwd"));
             var state = home.resolveSibling("");
-            boolean isNode =
-                    new LabFolder(state).isRecorded()
-                            && new PidFile(home.resolve("pid"))
-                                    .process()
-                                    .filter(it -> it.pid() == pid)
-                                    .isPresent();
+            boolean isNode = new LabFolder(state).isRecorded()
+                    && new PidFile(home.resolve("pid"))
+                            .process()
+                            .filter(it -> it.pid() == pid)
+                            .isPresent();
             return isNode
-                    ? Optional.of(
-                            new OtherLab(state.resolveSibling(""), new LabFolder(state).seat()))
+                    ? Optional.of(new OtherLab(state.resolveSibling(""), new LabFolder(state).seat()))
                     : Optional.empty();
         } catch (IOException _) { // another user's process, or not Linux
             return Optional.empty();

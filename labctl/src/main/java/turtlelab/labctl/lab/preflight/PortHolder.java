@@ -38,11 +38,7 @@ record PortHolder(String name, String fix) {
     private static PortHolder of(ProcessHandle process) {
         var name = "process %d (%s)".formatted(process.pid(), ProcessNames.of(process));
         return OtherLab.ofProcess(process.pid())
-                .map(
-                        lab ->
-                                new PortHolder(
-                                        name + " of the lab in " + lab.folder(), lab.stopCommand()))
-                .orElseGet(
-                        () -> new PortHolder(name, "stop it (kill %d)".formatted(process.pid())));
+                .map(lab -> new PortHolder(name + " of the lab in " + lab.folder(), lab.stopCommand()))
+                .orElseGet(() -> new PortHolder(name, "stop it (kill %d)".formatted(process.pid())));
     }
 }

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 /** A reader of this machine's TCP sockets and their owners (proc(5)). */
 public final class ProcSockets {
 
-    private static final List<Path> TABLES =
-            List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+    private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final Pattern SPACES = Pattern.compile(" +");
     private static final int FIELDS = 10;
 
@@ -53,8 +52,7 @@ public final class ProcSockets {
     }
 
     /** Those of these addresses to which one of the processes is connected; none without /proc. */
-    public static List<InetSocketAddress> connectedTo(
-            List<InetSocketAddress> addresses, List<Long> pids) {
+    public static List<InetSocketAddress> connectedTo(List<InetSocketAddress> addresses, List<Long> pids) {
         var files = pids.stream().flatMap(it -> filesOf(it).stream()).collect(Collectors.toSet());
         var remotes = rows(it -> files.contains(it.file())).map(Row::remote).toList();
         return addresses.stream()

@@ -7,8 +7,7 @@ import java.util.Map;
 final class ProcessNames {
 
     /** Our own programs, by the packages that their main classes are in. */
-    private static final Map<String, String> OURS =
-            Map.of("turtlelab.node.", "turtled", "turtlelab.labctl.", "labctl");
+    private static final Map<String, String> OURS = Map.of("turtlelab.node.", "turtled", "turtlelab.labctl.", "labctl");
 
     private ProcessNames() {}
 

@@ -78,10 +78,7 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
                         "memory: %d heaps of %s are more than this machine has, %s"
                                 .formatted(heaps, heap, SizeFormat.of(machine)),
                         SMALLER)
-                : enough(
-                        what,
-                        new Need(nodes, free, MIN_MEMORY_TURTLED, heapBytes() + NON_HEAP_MEMORY),
-                        FEWER);
+                : enough(what, new Need(nodes, free, MIN_MEMORY_TURTLED, heapBytes() + NON_HEAP_MEMORY), FEWER);
     }
 
     /** The bytes that new processes can use without swapping; empty where that is unknown. */
@@ -100,27 +97,20 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
         return need.free() >= minimum
                 ? Diagnostic.note(
                         "%s; in the long run %d nodes need up to %s"
-                                .formatted(
-                                        what,
-                                        need.nodes(),
-                                        SizeFormat.of(need.nodes() * need.enough())),
+                                .formatted(what, need.nodes(), SizeFormat.of(need.nodes() * need.enough())),
                         fix)
-                : Diagnostic.problem(
-                        "%s; %d nodes need %s"
-                                .formatted(what, need.nodes(), SizeFormat.of(minimum)),
-                        fix);
+                : Diagnostic.problem("%s; %d nodes need %s".formatted(what, need.nodes(), SizeFormat.of(minimum)), fix);
     }
 
     /** One node's Java heap in bytes, from {@code 256m}. */
     private long heapBytes() {
         int digits = heap.length() - 1;
         double number = Double.parseDouble(heap.substring(0, digits));
-        long unit =
-                switch (Character.toLowerCase(heap.charAt(digits))) {
-                    case 'k' -> 1024;
-                    case 'm' -> MIB;
-                    default -> 1024 * MIB;
-                };
+        long unit = switch (Character.toLowerCase(heap.charAt(digits))) {
+            case 'k' -> 1024;
+            case 'm' -> MIB;
+            default -> 1024 * MIB;
+        };
         return (long) Math.min(number * unit, MAX_HEAP_BYTES);
     }
 

@@ -19,8 +19,7 @@ import turtlelab.labctl.lab.LabFolder;
  */
 public record LabDescriptor(String state, String driver, String engine, List<String> endpoints) {
     private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
-    private static final Pattern LOOPBACK =
-            Pattern.compile("http://127([.]" + BYTE + "){3}:[0-9]{1,5}");
+    private static final Pattern LOOPBACK = Pattern.compile("http://127([.]" + BYTE + "){3}:[0-9]{1,5}");
     private static final int MAX_PORT = 65_535;
 
     /** Sanitizes control characters, since any user can write a descriptor. */
@@ -35,10 +34,9 @@ public record LabDescriptor(String state, String driver, String engine, List<Str
     }
 
     static LabDescriptor of(LabFolder folder, Lab lab) {
-        var endpoints =
-                lab.nodes().stream()
-                        .map(lab.driver().equals(LocalDriver.NAME) ? NodeSpec::local : NodeSpec::vm)
-                        .map(it -> lab.url(it + ":" + lab.ports().client()));
+        var endpoints = lab.nodes().stream()
+                .map(lab.driver().equals(LocalDriver.NAME) ? NodeSpec::local : NodeSpec::vm)
+                .map(it -> lab.url(it + ":" + lab.ports().client()));
         return new LabDescriptor(
                 folder.path().toString(), lab.driver(), lab.engine().id(), endpoints.toList());
     }
@@ -62,9 +60,6 @@ public record LabDescriptor(String state, String driver, String engine, List<Str
      */
     public boolean livesOnLoopback() {
         return endpoints.stream()
-                .allMatch(
-                        it ->
-                                LOOPBACK.matcher(it).matches()
-                                        && URI.create(it).getPort() <= MAX_PORT);
+                .allMatch(it -> LOOPBACK.matcher(it).matches() && URI.create(it).getPort() <= MAX_PORT);
     }
 }

@@ -75,16 +75,14 @@ public record LabRegistry(Path shared) {
         if (holder == null) {
             return;
         }
-        var fix =
-                IntStream.rangeClosed(1, Seat.LAST)
-                        .mapToObj(Seat::new)
-                        .filter(it -> !taken.containsKey(it))
-                        .findFirst()
-                        .map(it -> "take --seat " + it)
-                        .orElse("take one down");
-        throw LabException.refused(
-                "seat %s is taken by %s in %s: %s; `labctl labs` lists all"
-                        .formatted(seat, holder.user(), holder.descriptor().home(), fix));
+        var fix = IntStream.rangeClosed(1, Seat.LAST)
+                .mapToObj(Seat::new)
+                .filter(it -> !taken.containsKey(it))
+                .findFirst()
+                .map(it -> "take --seat " + it)
+                .orElse("take one down");
+        throw LabException.refused("seat %s is taken by %s in %s: %s; `labctl labs` lists all"
+                .formatted(seat, holder.user(), holder.descriptor().home(), fix));
     }
 
     /** Updates the descriptor of this lab, and removes those of labs that are gone. */
@@ -129,9 +127,7 @@ public record LabRegistry(Path shared) {
     private static Optional<Entry> read(Path file) {
         try (var bytes = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             var user = Files.getOwner(file).getName();
-            return Optional.ofNullable(
-                            Mapper.JSON.readValue(
-                                    bytes.readNBytes(MAX_FILE_BYTES), LabDescriptor.class))
+            return Optional.ofNullable(Mapper.JSON.readValue(bytes.readNBytes(MAX_FILE_BYTES), LabDescriptor.class))
                     .filter(descriptor -> Path.of(descriptor.state()).isAbsolute())
                     .map(descriptor -> new Entry(descriptor, user, file));
         } catch (IOException | InvalidPathException _) { // partly written, or not a descriptor

@@ -34,12 +34,8 @@ public record ClusterProbe(LiveLab lab) {
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
         var all = new ArrayList<>(nodes);
         lab.lab().nodes().stream().filter(it -> !nodes.contains(it)).forEach(all::add);
-        var compared =
-                compare(
-                        InParallel.map(
-                                all, it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
-        return markRemoved(
-                new LabStatus(compared.reports().subList(0, nodes.size()), compared.split()));
+        var compared = compare(InParallel.map(all, it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
+        return markRemoved(new LabStatus(compared.reports().subList(0, nodes.size()), compared.split()));
     }
 
     /** Probes one node, without regard to the others. */
@@ -50,9 +46,9 @@ public record ClusterProbe(LiveLab lab) {
                 case STOPPED -> explainStop(node);
                 case HEALTHY -> confirmByRead(report);
                 case UNREACHABLE ->
-                        lab.client(node).healthError().toOptional().orElse("").contains(CORRUPT)
-                                ? report.asCorrupt()
-                                : report;
+                    lab.client(node).healthError().toOptional().orElse("").contains(CORRUPT)
+                            ? report.asCorrupt()
+                            : report;
                 default -> report;
             };
         } catch (MachineLostException e) {
@@ -100,16 +96,16 @@ public record ClusterProbe(LiveLab lab) {
     public Optional<LabMembership> fetchMembership(LabStatus status) {
         return status.reports().stream()
                 .filter(it -> it.process().isPresent())
-                .sorted(
-                        Comparator.comparingLong(
-                                it -> -it.status().map(NodeStatus::appliedIndex).orElse(-1L)))
+                .sorted(Comparator.comparingLong(
+                        it -> -it.status().map(NodeStatus::appliedIndex).orElse(-1L)))
                 .flatMap(it -> LabMembership.fetch(lab, it.node()).stream())
                 .findFirst();
     }
 
     /** The number of clusters that the running nodes form, those without a client API included. */
     public int countClusters(LabStatus status) throws InterruptedException {
-        var running = status.reports().stream().filter(it -> it.process().isPresent()).toList();
+        var running =
+                status.reports().stream().filter(it -> it.process().isPresent()).toList();
         var ids = InParallel.map(running, it -> LabMembership.fetchClusterId(lab, it.node()));
         int distinct = (int) ids.stream().flatMap(Optional::stream).distinct().count();
         return Math.max(distinct, status.split().map(it -> it.clusters().size()).orElse(0));
@@ -121,10 +117,9 @@ public record ClusterProbe(LiveLab lab) {
     }
 
     /** Compares the nodes at these client URLs, for a lab whose files belong to another user. */
-    public static Optional<ClusterSplit> findSplit(List<String> urls, Duration timeout)
-            throws InterruptedException {
-        var statuses =
-                InParallel.map(urls, url -> new NodeClient(url, timeout).status().toOptional());
+    public static Optional<ClusterSplit> findSplit(List<String> urls, Duration timeout) throws InterruptedException {
+        var statuses = InParallel.map(
+                urls, url -> new NodeClient(url, timeout).status().toOptional());
         var reports = new ArrayList<NodeReport>();
         var clients = new HashMap<NodeSpec, NodeClient>();
         for (int i = 0; i < urls.size(); i++) {
@@ -135,11 +130,10 @@ public record ClusterProbe(LiveLab lab) {
         }
         return ClusterSplit.find(
                 reports,
-                node ->
-                        Objects.requireNonNull(clients.get(node))
-                                .members()
-                                .toOptional()
-                                .orElse(List.of()));
+                node -> Objects.requireNonNull(clients.get(node))
+                        .members()
+                        .toOptional()
+                        .orElse(List.of()));
     }
 
     private LabStatus compare(List<NodeReport> reports) {
@@ -147,10 +141,9 @@ public record ClusterProbe(LiveLab lab) {
                 reports,
                 ClusterSplit.find(
                         reports,
-                        node ->
-                                LabMembership.fetch(lab, node)
-                                        .map(LabMembership::members)
-                                        .orElse(List.of())));
+                        node -> LabMembership.fetch(lab, node)
+                                .map(LabMembership::members)
+                                .orElse(List.of())));
     }
 
     private NodeReport tryAskStatus(NodeSpec node) {
@@ -171,9 +164,9 @@ public record ClusterProbe(LiveLab lab) {
         }
         return switch (lab.client(node).status()) {
             case NodeResult.Success<NodeStatus>(var status) ->
-                    NodeReport.of(node, status).withProcess(process);
+                NodeReport.of(node, status).withProcess(process);
             case NodeResult.Failure<NodeStatus>(var why) ->
-                    NodeReport.of(node, NodeHealth.UNREACHABLE, why).withProcess(process);
+                NodeReport.of(node, NodeHealth.UNREACHABLE, why).withProcess(process);
         };
     }
 
@@ -194,15 +187,10 @@ public record ClusterProbe(LiveLab lab) {
     private NodeReport askHealth(NodeSpec node) {
         return switch (lab.client(node).healthErrorIgnoringSpace()) {
             case NodeResult.Success<String>(var error) -> {
-                var report =
-                        NodeReport.of(
-                                node,
-                                error.isEmpty() ? NodeHealth.HEALTHY : NodeHealth.UNHEALTHY,
-                                error);
+                var report = NodeReport.of(node, error.isEmpty() ? NodeHealth.HEALTHY : NodeHealth.UNHEALTHY, error);
                 yield error.contains(CORRUPT) ? report.asCorrupt() : report;
             }
-            case NodeResult.Failure<String>(var why) ->
-                    checkProcess(NodeReport.of(node, NodeHealth.UNREACHABLE, why));
+            case NodeResult.Failure<String>(var why) -> checkProcess(NodeReport.of(node, NodeHealth.UNREACHABLE, why));
         };
     }
 
@@ -213,9 +201,7 @@ public record ClusterProbe(LiveLab lab) {
                 return NodeReport.ofStopped(report.node(), Optional.empty());
             }
             var checked = report.withProcess(process);
-            return process.get().paused()
-                    ? checked.with(NodeHealth.PAUSED, "it is paused")
-                    : checked;
+            return process.get().paused() ? checked.with(NodeHealth.PAUSED, "it is paused") : checked;
         } catch (MachineLostException e) {
             return NodeReport.ofLostMachine(report.node(), e);
         }
@@ -223,23 +209,18 @@ public record ClusterProbe(LiveLab lab) {
 
     /** Marks unhealthy nodes that are no longer members. */
     private LabStatus markRemoved(LabStatus status) {
-        var serving =
-                status.reports().stream()
-                        .filter(NodeReport::isHealthy)
-                        .map(NodeReport::node)
-                        .toList();
+        var serving = status.reports().stream()
+                .filter(NodeReport::isHealthy)
+                .map(NodeReport::node)
+                .toList();
         // With several serving clusters, a node that one does not list may belong to another.
-        if (status.allHealthy()
-                || serving.isEmpty()
-                || serving.stream().anyMatch(status::isOutside)) {
+        if (status.allHealthy() || serving.isEmpty() || serving.stream().anyMatch(status::isOutside)) {
             return status;
         }
         return LabMembership.fetch(lab, serving.getFirst())
-                .map(
-                        known ->
-                                status.reports().stream()
-                                        .map(it -> it.withMembership(known))
-                                        .toList())
+                .map(known -> status.reports().stream()
+                        .map(it -> it.withMembership(known))
+                        .toList())
                 .map(reports -> new LabStatus(reports, status.split()))
                 .orElse(status);
     }

@@ -19,8 +19,7 @@ import turtlelab.drivers.api.NodeSpec;
  *
  * @param clusters the responding nodes; first the main cluster, the largest that has a leader
  */
-public record ClusterSplit(
-        String cause, String repair, List<List<NodeSpec>> clusters, boolean sharesClusterId) {
+public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clusters, boolean sharesClusterId) {
 
     private static final String RESTORE_AGAIN =
             "save a snapshot of the node whose data you keep, then run `labctl down` and `labctl up"
@@ -30,8 +29,7 @@ public record ClusterSplit(
     private record Node(NodeSpec spec, NodeStatus status) {
 
         boolean follows(Node leader) {
-            return status.leader() == leader.status.memberId()
-                    && status.term() == leader.status.term();
+            return status.leader() == leader.status.memberId() && status.term() == leader.status.term();
         }
     }
 
@@ -40,19 +38,16 @@ public record ClusterSplit(
      *
      * @param memberLists a node's own member list; asked for only if several nodes lead
      */
-    static Optional<ClusterSplit> find(
-            List<NodeReport> reports, Function<NodeSpec, List<RemoteMember>> memberLists) {
+    static Optional<ClusterSplit> find(List<NodeReport> reports, Function<NodeSpec, List<RemoteMember>> memberLists) {
         var nodes = new ArrayList<Node>();
-        reports.forEach(
-                report -> report.status().ifPresent(it -> nodes.add(new Node(report.node(), it))));
+        reports.forEach(report -> report.status().ifPresent(it -> nodes.add(new Node(report.node(), it))));
         boolean hasIds = nodes.stream().allMatch(it -> it.status.clusterId() != 0);
         var byId = group(nodes, it -> hasIds ? it.status.clusterId() : 0);
         var clusters = new ArrayList<List<Node>>();
         byId.forEach(sameId -> clusters.addAll(divideByLeader(sameId, memberLists)));
-        var twins =
-                group(nodes, it -> it.status.memberId()).stream()
-                        .filter(it -> it.size() > 1)
-                        .findFirst();
+        var twins = group(nodes, it -> it.status.memberId()).stream()
+                .filter(it -> it.size() > 1)
+                .findFirst();
         if (clusters.size() < 2 && twins.isEmpty()) {
             return Optional.empty();
         }
@@ -63,15 +58,15 @@ public record ClusterSplit(
         twins.ifPresent(it -> causes.add(describeTwins(it)));
         var cause = causes.isEmpty() ? describeLeaders(clusters) : String.join(". ", causes);
         clusters.sort(
-                Comparator.comparing((List<Node> it) -> leaders(it).isEmpty())
-                        .thenComparingInt(it -> -it.size()));
+                Comparator.comparing((List<Node> it) -> leaders(it).isEmpty()).thenComparingInt(it -> -it.size()));
         var repair = twins.isPresent() ? RESTORE_AGAIN : describeReplacing(clusters);
-        return Optional.of(
-                new ClusterSplit(
-                        cause,
-                        repair,
-                        clusters.stream().map(it -> it.stream().map(Node::spec).toList()).toList(),
-                        clusters.size() > byId.size()));
+        return Optional.of(new ClusterSplit(
+                cause,
+                repair,
+                clusters.stream()
+                        .map(it -> it.stream().map(Node::spec).toList())
+                        .toList(),
+                clusters.size() > byId.size()));
     }
 
     /** The responding nodes outside the main cluster. */
@@ -94,20 +89,15 @@ public record ClusterSplit(
         if (leaders.size() < 2) {
             return List.of(nodes);
         }
-        var followed =
-                leaders.stream()
-                        .filter(it -> hasQuorum(it, nodes, memberLists.apply(it.spec)))
-                        .toList();
+        var followed = leaders.stream()
+                .filter(it -> hasQuorum(it, nodes, memberLists.apply(it.spec)))
+                .toList();
         var rivals = new ArrayList<Node>();
         for (var leader : leaders) {
-            boolean isRival =
-                    leaders.stream()
-                            .anyMatch(
-                                    it ->
-                                            !it.equals(leader)
-                                                    && (it.status.term() == leader.status.term()
-                                                            || it.status.memberId()
-                                                                    == leader.status.memberId()));
+            boolean isRival = leaders.stream()
+                    .anyMatch(it -> !it.equals(leader)
+                            && (it.status.term() == leader.status.term()
+                                    || it.status.memberId() == leader.status.memberId()));
             if (isRival || (followed.size() > 1 && followed.contains(leader))) {
                 rivals.add(leader);
             }
@@ -117,24 +107,22 @@ public record ClusterSplit(
         }
         return group(
                 nodes,
-                node ->
-                        rivals.contains(node)
-                                ? node
-                                : rivals.stream()
-                                        .filter(node::follows)
-                                        .findFirst()
-                                        .orElse(rivals.getFirst()));
+                node -> rivals.contains(node)
+                        ? node
+                        : rivals.stream().filter(node::follows).findFirst().orElse(rivals.getFirst()));
     }
 
     private static boolean hasQuorum(Node leader, List<Node> nodes, List<RemoteMember> members) {
-        var voters = members.stream().filter(it -> !it.learner()).map(RemoteMember::id).toList();
-        long following =
-                nodes.stream()
-                        .filter(it -> it.follows(leader))
-                        .map(it -> it.status.memberId())
-                        .distinct()
-                        .filter(voters::contains)
-                        .count();
+        var voters = members.stream()
+                .filter(it -> !it.learner())
+                .map(RemoteMember::id)
+                .toList();
+        long following = nodes.stream()
+                .filter(it -> it.follows(leader))
+                .map(it -> it.status.memberId())
+                .distinct()
+                .filter(voters::contains)
+                .count();
         return following >= Voters.quorum(voters.size());
     }
 
@@ -149,14 +137,8 @@ public record ClusterSplit(
     }
 
     private static String describeIds(Collection<List<Node>> byId) {
-        var parts =
-                byId.stream()
-                        .map(
-                                it ->
-                                        "%x on %s"
-                                                .formatted(
-                                                        it.getFirst().status.clusterId(),
-                                                        names(it)));
+        var parts = byId.stream()
+                .map(it -> "%x on %s".formatted(it.getFirst().status.clusterId(), names(it)));
         return "%d cluster IDs, so these are separate clusters: %s"
                 .formatted(byId.size(), parts.collect(Collectors.joining("; ")));
     }
@@ -175,20 +157,16 @@ public record ClusterSplit(
                         terms.size() == 1
                                 ? "each lead in term " + terms.getFirst()
                                 : "each lead a different member list",
-                        clusters.stream()
-                                .map(ClusterSplit::names)
-                                .collect(Collectors.joining("; ")));
+                        clusters.stream().map(ClusterSplit::names).collect(Collectors.joining("; ")));
     }
 
     private static String describeReplacing(List<List<Node>> clusters) {
-        var commands =
-                clusters.stream()
-                        .skip(1)
-                        .flatMap(List::stream)
-                        .map(it -> "`labctl replace %s`".formatted(it.spec.name()));
+        var commands = clusters.stream()
+                .skip(1)
+                .flatMap(List::stream)
+                .map(it -> "`labctl replace %s`".formatted(it.spec.name()));
         return "to keep the cluster of %s, copy the keys that only the others have, then run %s"
-                .formatted(
-                        names(clusters.getFirst()), commands.collect(Collectors.joining(" and ")));
+                .formatted(names(clusters.getFirst()), commands.collect(Collectors.joining(" and ")));
     }
 
     private static String names(List<Node> nodes) {

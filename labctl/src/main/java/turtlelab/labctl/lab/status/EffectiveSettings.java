@@ -50,13 +50,8 @@ public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
         for (var node : byNode.entrySet()) {
             for (var flag : node.getValue().entrySet()) {
                 boolean isCommon =
-                        byNode.values().stream()
-                                .allMatch(it -> flag.getValue().equals(it.get(flag.getKey())));
-                assignments.add(
-                        (isCommon ? "" : node.getKey() + ":")
-                                + flag.getKey()
-                                + "="
-                                + flag.getValue());
+                        byNode.values().stream().allMatch(it -> flag.getValue().equals(it.get(flag.getKey())));
+                assignments.add((isCommon ? "" : node.getKey() + ":") + flag.getKey() + "=" + flag.getValue());
             }
         }
         return String.join(" ", assignments);

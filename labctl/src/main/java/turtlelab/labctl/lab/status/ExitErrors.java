@@ -16,20 +16,16 @@ final class ExitErrors {
     private static final Pattern START =
             Pattern.compile("turtled \\S+ \\(etcd API |etcd Version: |\"msg\":\"Running: ");
     private static final Pattern FATAL =
-            Pattern.compile(
-                    "^panic: |\"level\":\"(fatal|panic)\"| C \\| |this node must stop|permanently"
-                            + " removed from the cluster|^Terminating due to java");
+            Pattern.compile("^panic: |\"level\":\"(fatal|panic)\"| C \\| |this node must stop|permanently"
+                    + " removed from the cluster|^Terminating due to java");
     private static final Pattern ERROR = Pattern.compile("] ERROR |\"level\":\"error\"");
     private static final Pattern TIME = Pattern.compile("\\d\\d:\\d\\d:\\d\\d");
 
     /** Notices of the launcher and the JVM, and the stack trace of a warning. */
-    private static final Pattern HARMLESS =
-            Pattern.compile(
-                    "^(\\s|$|\\[?WARNING|NOTE: |Picked up |building |Caused by:"
-                            + " |[a-z]+\\.[\\w.$]+(: |$))");
+    private static final Pattern HARMLESS = Pattern.compile(
+            "^(\\s|$|\\[?WARNING|NOTE: |Picked up |building |Caused by:" + " |[a-z]+\\.[\\w.$]+(: |$))");
 
-    private static final Pattern TEXT_HEADER =
-            Pattern.compile("^\\S+ \\[[^]]*] [A-Z]+ \\w+ - |^\\S+ \\S+ [A-Z] \\| ");
+    private static final Pattern TEXT_HEADER = Pattern.compile("^\\S+ \\[[^]]*] [A-Z]+ \\w+ - |^\\S+ \\S+ [A-Z] \\| ");
 
     private ExitErrors() {}
 
@@ -39,24 +35,23 @@ final class ExitErrors {
      * @param isOwnOutput whether only the node writes to the log, and no service manager
      */
     static Optional<String> find(List<String> log, boolean isOwnOutput) {
-        var lastRun =
-                log.reversed().stream().takeWhile(START.asPredicate().negate()).toList().reversed();
+        var lastRun = log.reversed().stream()
+                .takeWhile(START.asPredicate().negate())
+                .toList()
+                .reversed();
         // A rejected flag or JVM option is printed before logging begins.
-        var untimed =
-                lastRun.reversed().stream()
-                        .takeWhile(TIME.asPredicate().negate())
-                        .toList()
-                        .reversed();
+        var untimed = lastRun.reversed().stream()
+                .takeWhile(TIME.asPredicate().negate())
+                .toList()
+                .reversed();
         var lastEvent = lastRun.reversed().stream().filter(TIME.asPredicate()).findFirst();
         return lastRun.stream()
                 .filter(FATAL.asPredicate())
                 .findFirst()
                 .or(() -> lastEvent.filter(ERROR.asPredicate()))
-                .or(
-                        () ->
-                                untimed.stream()
-                                        .filter(it -> isOwnOutput && !HARMLESS.matcher(it).find())
-                                        .findFirst())
+                .or(() -> untimed.stream()
+                        .filter(it -> isOwnOutput && !HARMLESS.matcher(it).find())
+                        .findFirst())
                 .map(ExitErrors::message);
     }
 
@@ -64,9 +59,8 @@ final class ExitErrors {
         var json = Json.read(line);
         var text = TEXT_HEADER.matcher(line).replaceFirst("");
         if (json.has("msg")) {
-            text =
-                    json.path("msg").asText()
-                            + (json.has("error") ? ": " + json.path("error").asText() : "");
+            text = json.path("msg").asText()
+                    + (json.has("error") ? ": " + json.path("error").asText() : "");
         }
         text = Printable.line(text, " ").strip();
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;

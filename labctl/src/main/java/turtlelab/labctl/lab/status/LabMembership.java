@@ -63,9 +63,8 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
         if (its.isEmpty() || ours.isEmpty() || its.equals(ours)) {
             return Optional.empty();
         }
-        return Optional.of(
-                "%s, %s, and %s to %s: see `labctl doctor`"
-                        .formatted(OTHER_CLUSTER, its.get(), source.name(), ours.get()));
+        return Optional.of("%s, %s, and %s to %s: see `labctl doctor`"
+                .formatted(OTHER_CLUSTER, its.get(), source.name(), ours.get()));
     }
 
     /**
@@ -106,10 +105,9 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
      * The names of the voters among these nodes, and the IDs of responding voters outside the lab.
      */
     public List<String> runningVoters(List<NodeSpec> running) {
-        var outside =
-                voters().stream()
-                        .filter(it -> !isAmong(it, lab.lab().nodes()) && responds(it))
-                        .map(it -> Long.toHexString(it.id()));
+        var outside = voters().stream()
+                .filter(it -> !isAmong(it, lab.lab().nodes()) && responds(it))
+                .map(it -> Long.toHexString(it.id()));
         return Stream.concat(running.stream().filter(this::isVoter).map(NodeSpec::name), outside)
                 .toList();
     }
@@ -117,16 +115,15 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
     /** The input of the quorum guard, given the lab's healthy nodes. */
     public Voters count(List<NodeSpec> healthy) {
         int started = (int) voters().stream().filter(it -> !it.name().isEmpty()).count();
-        return new Voters(started, voters().size() - started, runningVoters(healthy).size());
+        return new Voters(
+                started, voters().size() - started, runningVoters(healthy).size());
     }
 
     /** The same for the given numbers of running and total voters. */
     public static Optional<String> quorumShortfall(long up, int voters) {
         return up >= Voters.quorum(voters)
                 ? Optional.empty()
-                : Optional.of(
-                        "%d of %d members run; a quorum needs %d"
-                                .formatted(up, voters, Voters.quorum(voters)));
+                : Optional.of("%d of %d members run; a quorum needs %d".formatted(up, voters, Voters.quorum(voters)));
     }
 
     private boolean isAmong(RemoteMember member, List<NodeSpec> nodes) {
@@ -136,11 +133,9 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
     private boolean responds(RemoteMember member) {
         return member.peerUrls().stream()
                 .map(lab::route)
-                .anyMatch(
-                        url ->
-                                new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER))
-                                        .members()
-                                        .isPresent());
+                .anyMatch(url -> new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER))
+                        .members()
+                        .isPresent());
     }
 
     /**

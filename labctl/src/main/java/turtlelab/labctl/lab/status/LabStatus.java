@@ -19,9 +19,7 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) 
 
     /** Whether the nodes form one cluster, all of whose members are healthy. */
     public boolean isHealthy() {
-        return split.isEmpty()
-                && !members().isEmpty()
-                && members().stream().allMatch(NodeReport::isHealthy);
+        return split.isEmpty() && !members().isEmpty() && members().stream().allMatch(NodeReport::isHealthy);
     }
 
     /** Whether every node is healthy on its own, in whatever cluster. */
@@ -31,7 +29,9 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) 
 
     /** The nodes that are not known to be removed. */
     public List<NodeReport> members() {
-        return reports.stream().filter(report -> report.health() != NodeHealth.REMOVED).toList();
+        return reports.stream()
+                .filter(report -> report.health() != NodeHealth.REMOVED)
+                .toList();
     }
 
     /** The node that leads in the highest term; of separate clusters, that of the main one. */
@@ -54,7 +54,6 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) 
     }
 
     boolean isSettled() {
-        return leader().isPresent()
-                && reports.stream().noneMatch(it -> it.health() == NodeHealth.UNREACHABLE);
+        return leader().isPresent() && reports.stream().noneMatch(it -> it.health() == NodeHealth.UNREACHABLE);
     }
 }

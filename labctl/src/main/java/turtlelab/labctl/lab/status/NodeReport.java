@@ -12,11 +12,7 @@ import turtlelab.drivers.api.NodeSpec;
  * @param reason a phrase that says why it is not healthy; empty if it is
  */
 public record NodeReport(
-        NodeSpec node,
-        NodeHealth health,
-        String reason,
-        Optional<NodeProcess> process,
-        Optional<NodeStatus> status) {
+        NodeSpec node, NodeHealth health, String reason, Optional<NodeProcess> process, Optional<NodeStatus> status) {
 
     private static final String EXITED = "it exited with an error: ";
 
@@ -26,8 +22,7 @@ public record NodeReport(
 
     /** A node is healthy if its status shows no problem. */
     public static NodeReport of(NodeSpec node, NodeStatus status) {
-        var report =
-                new NodeReport(node, NodeHealth.HEALTHY, "", Optional.empty(), Optional.of(status));
+        var report = new NodeReport(node, NodeHealth.HEALTHY, "", Optional.empty(), Optional.of(status));
         if (!status.knowsALeader()) {
             return report.with(NodeHealth.UNHEALTHY, "it knows no leader");
         }
@@ -38,10 +33,7 @@ public record NodeReport(
     }
 
     static NodeReport ofStopped(NodeSpec node, Optional<String> exitError) {
-        return of(
-                node,
-                NodeHealth.STOPPED,
-                exitError.map(EXITED::concat).orElse("it is not running"));
+        return of(node, NodeHealth.STOPPED, exitError.map(EXITED::concat).orElse("it is not running"));
     }
 
     static NodeReport ofLostMachine(NodeSpec node, MachineLostException failure) {
@@ -85,10 +77,9 @@ public record NodeReport(
 
     /** What to do about a node that {@link #hasFailed}. */
     public String failureFix() {
-        var fix =
-                "remove the cause and run `labctl start %1$s`; if it is the node's data, run"
-                        + " `labctl replace %1$s`, or without a quorum of other members restore a"
-                        + " snapshot";
+        var fix = "remove the cause and run `labctl start %1$s`; if it is the node's data, run"
+                + " `labctl replace %1$s`, or without a quorum of other members restore a"
+                + " snapshot";
         return fix.formatted(node.name());
     }
 

@@ -28,15 +28,14 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
         var largest = "";
         for (var entry : plan.entries()) {
             var all = entry.programs(programs);
-            var name = "%s %s %s".formatted(entry.time(), entry.item().kind(), entry.item().name());
-            var obstacle =
-                    all.stream()
-                            .flatMap(it -> it.obstacle().or(it::findMissingEtcd).stream())
-                            .findFirst();
+            var name = "%s %s %s"
+                    .formatted(entry.time(), entry.item().kind(), entry.item().name());
+            var obstacle = all.stream()
+                    .flatMap(it -> it.obstacle().or(it::findMissingEtcd).stream())
+                    .findFirst();
             if (!all.isEmpty()) {
-                findings.add(
-                        obstacle.map(it -> Diagnostic.problem(name + " cannot run", it))
-                                .orElse(Diagnostic.ok(name)));
+                findings.add(obstacle.map(it -> Diagnostic.problem(name + " cannot run", it))
+                        .orElse(Diagnostic.ok(name)));
             }
             long bytes = all.stream().mapToLong(AgendaCheck::estimate).max().orElse(0);
             if (bytes > most) {
@@ -45,12 +44,8 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
             }
         }
         long needed = SERVER + seats * most;
-        var what =
-                "memory: %s %s for %s"
-                        .formatted(
-                                seats == 1 ? "1 seat needs" : seats + " seats need",
-                                SizeFormat.of(needed),
-                                largest);
+        var what = "memory: %s %s for %s"
+                .formatted(seats == 1 ? "1 seat needs" : seats + " seats need", SizeFormat.of(needed), largest);
         if (available.isEmpty()) {
             findings.add(Diagnostic.note(what + "; what is available is unknown", ""));
         } else {
@@ -72,14 +67,11 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
     private static long estimate(LessonPrograms programs) {
         var lesson = programs.lesson();
         long node = programs.target().engine() == Engine.ETCD ? ETCD : TURTLED;
-        long lab =
-                lesson.setups()
-                        .mapToLong(
-                                it ->
-                                        Math.max(it.size(), 3) * node
-                                                + HELPER * (1 + it.serve().size()))
-                        .max()
-                        .orElse(0);
+        long lab = lesson.setups()
+                .mapToLong(it ->
+                        Math.max(it.size(), 3) * node + HELPER * (1 + it.serve().size()))
+                .max()
+                .orElse(0);
         return lab
                 + (lesson.isIncident() || lesson.uses("time") ? HELPER : 0)
                 + (lesson.needs().contains(LessonRequirement.KUBERNETES) ? KUBERNETES : 0);

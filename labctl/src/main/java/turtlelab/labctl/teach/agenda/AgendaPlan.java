@@ -63,10 +63,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
 
         /** The programs for each of its exercises. */
         public List<LessonPrograms> programs(ProgramLocator locator) {
-            var engine =
-                    item.engine().isEmpty()
-                            ? EngineChoice.TURTLED
-                            : EngineChoice.parse(item.engine());
+            var engine = item.engine().isEmpty() ? EngineChoice.TURTLED : EngineChoice.parse(item.engine());
             return lessons().stream()
                     .map(it -> new LessonPrograms(locator, it, new LessonTarget(engine, false)))
                     .toList();
@@ -81,7 +78,9 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
     public static AgendaPlan load(String name, Path folder, ProgramLocator programs) {
         var file = folder.resolve(name);
         try {
-            var text = BUILT_IN.contains(name) ? readBuiltIn(name) : DecodedText.read(file).text();
+            var text = BUILT_IN.contains(name)
+                    ? readBuiltIn(name)
+                    : DecodedText.read(file).text();
             var agenda = AgendaParser.parse(name, text);
             var pack = agenda.pack().map(file::resolveSibling);
             var own = pack.map(LessonCatalog::at).orElse(new LessonCatalog(List.of()));
@@ -93,8 +92,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
             }
             return new AgendaPlan(agenda, text, pack, entries);
         } catch (InvalidLessonException e) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,
@@ -105,39 +103,33 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
     }
 
     private static String readBuiltIn(String name) throws IOException {
-        try (var file =
-                Objects.requireNonNull(AgendaPlan.class.getResourceAsStream(name + ".yaml"))) {
+        try (var file = Objects.requireNonNull(AgendaPlan.class.getResourceAsStream(name + ".yaml"))) {
             return new String(file.readAllBytes(), UTF_8);
         }
     }
 
-    private static Entry lookUp(
-            Agenda.Item item, LocalTime time, LessonCatalog pack, ProgramLocator programs) {
+    private static Entry lookUp(Agenda.Item item, LocalTime time, LessonCatalog pack, ProgramLocator programs) {
         if (item.name().isEmpty()) {
             return new Entry(time, item.minutes().orElseThrow(), item, List.of(), pack, false);
         }
         boolean isIncident = item.kind().equals("incident");
         var own = isIncident ? pack.incidents() : pack.lessons();
         boolean isOwn = own.find(item.name()).isPresent();
-        var source =
-                isOwn
-                        ? own
-                        : isIncident
-                                ? BuiltInLessons.incidents(programs)
-                                : BuiltInLessons.of(programs);
+        var source = isOwn ? own : isIncident ? BuiltInLessons.incidents(programs) : BuiltInLessons.of(programs);
         if (isIncident && item.name().equals(Agenda.RANDOM)) {
             return new Entry(
                     time,
                     item.minutes().orElse(RANDOM_MINUTES),
                     item,
-                    source.sources().stream().filter(it -> suitsEngine(it, item)).toList(),
+                    source.sources().stream()
+                            .filter(it -> suitsEngine(it, item))
+                            .toList(),
                     source,
                     false);
         }
         var found = source.find(item.name()).orElseThrow(() -> unknown(item));
         var lesson = isIncident ? found.parseIncident().lesson() : found.parse();
-        return new Entry(
-                time, item.minutes().orElse(lesson.minutes()), item, List.of(found), source, isOwn);
+        return new Entry(time, item.minutes().orElse(lesson.minutes()), item, List.of(found), source, isOwn);
     }
 
     private static boolean suitsEngine(RawLesson incident, Agenda.Item item) {
@@ -147,8 +139,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
 
     private static LabException unknown(Agenda.Item item) {
         return LabException.invalid(
-                ("the agenda names the %s '%s', which is neither built in nor in its pack:"
-                                + " see `labctl %s list`")
+                ("the agenda names the %s '%s', which is neither built in nor in its pack:" + " see `labctl %s list`")
                         .formatted(item.kind(), item.name(), item.kind()));
     }
 
@@ -156,12 +147,8 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
     public List<AgendaRow> toRows(long seed) {
         var random = new SplittableRandom(seed);
         return entries.stream()
-                .map(
-                        it ->
-                                new AgendaRow(
-                                        it.time(),
-                                        toOffer(it, random).on(it.item().engine()),
-                                        false))
+                .map(it -> new AgendaRow(
+                        it.time(), toOffer(it, random).on(it.item().engine()), false))
                 .toList();
     }
 
@@ -176,11 +163,10 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
             return new RoomOffer("lesson", chosen.name(), from + chosen.name());
         }
         var all = entry.source().sources();
-        long number =
-                random.longs(100_000, 1_000_000)
-                        .filter(it -> all.get(IncidentLauncher.draw(it, all.size())).equals(chosen))
-                        .findFirst()
-                        .orElseThrow();
+        long number = random.longs(100_000, 1_000_000)
+                .filter(it -> all.get(IncidentLauncher.draw(it, all.size())).equals(chosen))
+                .findFirst()
+                .orElseThrow();
         return new RoomOffer("incident", chosen.name(), from + "--draw " + number);
     }
 }

@@ -20,8 +20,7 @@ import turtlelab.classroom.lesson.format.LessonCommandPolicy;
  * @param hasAnswers whether it is the trainer's copy, with answers, hints and solutions
  */
 public record HandoutWriter(AgendaPlan plan, boolean hasAnswers) {
-    private static final String PAGE =
-"""
+    private static final String PAGE = """
 <!doctype html>
 <html lang="en"><meta charset="utf-8"><title>%s</title>
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
@@ -41,13 +40,10 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
 
     public String render() {
         var title = plan.agenda().title() + (hasAnswers ? " (trainer's copy)" : "");
-        var parts =
-                new ArrayList<>(
-                        List.of(
-                                "# " + title,
-                                schedule(),
-                                "Words in capitals, such as TURTLE1, stand for values of your own"
-                                        + " lab."));
+        var parts = new ArrayList<>(List.of(
+                "# " + title,
+                schedule(),
+                "Words in capitals, such as TURTLE1, stand for values of your own" + " lab."));
         for (var entry : plan.entries()) {
             for (var exercise : entry.exercises()) {
                 if (!exercise.isIncident()) {
@@ -58,11 +54,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
             }
         }
         // Each part is rendered alone, so that an open fence in one text cannot swallow the rest.
-        var body =
-                parts.stream()
-                        .map(CAPITALS::expand)
-                        .map(MarkdownHtml::of)
-                        .collect(Collectors.joining("\n"));
+        var body = parts.stream().map(CAPITALS::expand).map(MarkdownHtml::of).collect(Collectors.joining("\n"));
         return PAGE.formatted(HtmlEscapers.htmlEscaper().escape(title), body);
     }
 
@@ -70,18 +62,13 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
         var table = new StringBuilder("| time | what | engine |\n| --- | --- | --- |\n");
         for (var entry : plan.entries()) {
             var item = entry.item();
-            var what =
-                    switch (item.kind()) {
-                        case "lesson" ->
-                                "%s (`%s`)"
-                                        .formatted(entry.lessons().getFirst().title(), item.name());
-                        case "incident" ->
-                                hasAnswers ? "incident `" + item.name() + "`" : "an incident";
-                        default -> "break";
-                    };
-            table.append(
-                    "| %s | %s | %s |\n"
-                            .formatted(entry.time(), what.replace("|", "\\|"), item.engine()));
+            var what = switch (item.kind()) {
+                case "lesson" ->
+                    "%s (`%s`)".formatted(entry.lessons().getFirst().title(), item.name());
+                case "incident" -> hasAnswers ? "incident `" + item.name() + "`" : "an incident";
+                default -> "break";
+            };
+            table.append("| %s | %s | %s |\n".formatted(entry.time(), what.replace("|", "\\|"), item.engine()));
         }
         return table.toString();
     }
@@ -93,13 +80,8 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
             parts.addAll(List.of("### Step " + number, step.text()));
             step.predict().map(this::prediction).ifPresent(parts::add);
             step.question()
-                    .ifPresent(
-                            it ->
-                                    parts.add(
-                                            "> **Question:** %s %s"
-                                                    .formatted(
-                                                            it.ask(),
-                                                            String.join(" / ", it.choices()))));
+                    .ifPresent(it ->
+                            parts.add("> **Question:** %s %s".formatted(it.ask(), String.join(" / ", it.choices()))));
             if (hasAnswers) {
                 step.hints().forEach(it -> parts.add("**Hint:** " + it));
                 parts.addAll(List.of("**Solution:**", solution(step)));
@@ -113,9 +95,8 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
     private String prediction(LessonStep.Question question) {
         var lines = new ArrayList<>(List.of("**Predict:** " + question.ask()));
         for (int i = 0; i < question.answers().size(); i++) {
-            lines.add(
-                    (hasAnswers && i + 1 == question.right() ? "☑ " : "☐ ")
-                            + question.answers().get(i));
+            lines.add((hasAnswers && i + 1 == question.right() ? "☑ " : "☐ ")
+                    + question.answers().get(i));
         }
         if (hasAnswers) {
             lines.add(question.because());
@@ -125,14 +106,13 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
 
     private static void addIncident(IncidentDefinition definition, List<String> parts) {
         var incident = definition.incident();
-        parts.addAll(
-                List.of(
-                        "## Incident " + incident.name(),
-                        "The nodes are drawn at random for each participant.",
-                        incident.pager(),
-                        "**Cause:** " + incident.debrief().cause(),
-                        "**Solution:**",
-                        solution(definition.lesson().step(IncidentDefinition.REPAIR))));
+        parts.addAll(List.of(
+                "## Incident " + incident.name(),
+                "The nodes are drawn at random for each participant.",
+                incident.pager(),
+                "**Cause:** " + incident.debrief().cause(),
+                "**Solution:**",
+                solution(definition.lesson().step(IncidentDefinition.REPAIR))));
     }
 
     private static String solution(LessonStep step) {
@@ -143,15 +123,15 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
     private static String describe(LessonLine line) {
         return switch (line) {
             case LessonLine.Run run ->
-                    (run.input().isEmpty()
-                                    ? ""
-                                    : "printf '%s' | ".formatted(run.input().replace("\n", "\\n")))
-                            + (LessonCommandPolicy.CLIENTS.contains(run.command()) ? "" : "labctl ")
-                            + String.join(" ", run.args());
+                (run.input().isEmpty()
+                                ? ""
+                                : "printf '%s' | ".formatted(run.input().replace("\n", "\\n")))
+                        + (LessonCommandPolicy.CLIENTS.contains(run.command()) ? "" : "labctl ")
+                        + String.join(" ", run.args());
             case LessonLine.Timed(var run) -> "time " + describe(run);
             case LessonLine.Background(var run) -> describe(run) + " &";
             case LessonLine.HttpGet(var url, var filter) ->
-                    "curl -s " + url + (filter.isEmpty() ? "" : " | grep " + filter);
+                "curl -s " + url + (filter.isEmpty() ? "" : " | grep " + filter);
             case LessonLine.Answer(var text) -> "labctl lesson answer " + text;
             case LessonLine.Until(var state) -> "(wait for " + state + ")";
             case LessonLine.Operation it -> "(%s %s)".formatted(it.kind(), it.subject());

@@ -23,8 +23,7 @@ public record KitWriter(AgendaPlan plan, ProgramLocator programs, Consumer<Strin
     private static final LocalShell SHELL = new LocalShell(Duration.ofMinutes(20));
     private static final String FOLDER = "turtle-lab";
 
-    private static final String LAUNCHER =
-"""
+    private static final String LAUNCHER = """
 #!/bin/sh
 # Runs the kit's labctl, etcdctl or etcdutl, and lets it find the kit's other programs.
 kit=$(dirname "$(dirname "$(readlink -f "$0")")")
@@ -32,8 +31,7 @@ for tools in "$kit"/tools/*; do PATH=$PATH:$tools; done
 exec "$kit/labctl/bin/${0##*/}" "$@"
 """;
 
-    private static final String README =
-"""
+    private static final String README = """
 Unpack the archive on a disk of your own, not on the stick: tar -xzf ARCHIVE
 Then, in the folder turtle-lab:
 
@@ -46,15 +44,13 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
 
     /** Writes the archive; nothing is left at that path if it fails. */
     public void write(Path archive) throws IOException {
-        var problem =
-                new AgendaCheck(plan, programs)
-                        .examine(1, OptionalLong.empty()).stream()
-                                .filter(Diagnostic::isProblem)
-                                .findFirst();
+        var problem = new AgendaCheck(plan, programs)
+                .examine(1, OptionalLong.empty()).stream()
+                        .filter(Diagnostic::isProblem)
+                        .findFirst();
         if (problem.isPresent()) {
-            throw LabException.refused(
-                    "the kit would be incomplete: %s, since %s"
-                            .formatted(problem.get().what(), problem.get().fix()));
+            throw LabException.refused("the kit would be incomplete: %s, since %s"
+                    .formatted(problem.get().what(), problem.get().fix()));
         }
         var stage = Files.createTempDirectory(archive.resolveSibling(""), ".kit");
         try {
@@ -64,9 +60,7 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
             addMaterial(kit);
             progress.accept("Writing " + archive + " …");
             var partial = stage.resolve("archive");
-            SHELL.expect(
-                    ShellCommand.of(
-                            "tar", "-czf", partial.toString(), "-C", stage.toString(), FOLDER));
+            SHELL.expect(ShellCommand.of("tar", "-czf", partial.toString(), "-C", stage.toString(), FOLDER));
             Files.move(partial, archive, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             FileTree.remove(stage);
@@ -78,23 +72,21 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
         progress.accept("Collecting labctl, turtled and Java; in a checkout that takes minutes …");
         var installed = ProgramLocator.installation();
         if (installed.isPresent()) {
-            SHELL.expect(
-                    ShellCommand.of(
-                            "cp",
-                            "-Rp",
-                            installed.get().toString(),
-                            installed.get().resolveSibling("turtled").toString(),
-                            kit.toString()));
+            SHELL.expect(ShellCommand.of(
+                    "cp",
+                    "-Rp",
+                    installed.get().toString(),
+                    installed.get().resolveSibling("turtled").toString(),
+                    kit.toString()));
         } else {
             var packaging = programs.project().orElseThrow().resolve("packaging");
             SHELL.expect(ShellCommand.of(packaging.resolve("bundle").toString()));
-            SHELL.expect(
-                    ShellCommand.of(
-                            "tar",
-                            "-xzf",
-                            packaging.resolve("target/bundle/turtlelab.tar.gz").toString(),
-                            "-C",
-                            kit.toString()));
+            SHELL.expect(ShellCommand.of(
+                    "tar",
+                    "-xzf",
+                    packaging.resolve("target/bundle/turtlelab.tar.gz").toString(),
+                    "-C",
+                    kit.toString()));
         }
         if (Files.notExists(kit.resolve("labctl/runtime"))) {
             throw LabException.unavailable(
@@ -103,8 +95,7 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
         }
         var bin = Files.createDirectory(kit.resolve("bin"));
         Files.setPosixFilePermissions(
-                Files.writeString(bin.resolve("labctl"), LAUNCHER),
-                PosixFilePermissions.fromString("rwxr-xr-x"));
+                Files.writeString(bin.resolve("labctl"), LAUNCHER), PosixFilePermissions.fromString("rwxr-xr-x"));
         for (var name : List.of("etcdctl", "etcdutl")) {
             Files.createSymbolicLink(bin.resolve(name), Path.of("labctl"));
         }
@@ -113,23 +104,18 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
     /** Programs that share a folder here share one there, in the order in which they are needed. */
     private void addRealPrograms(Path kit) throws IOException {
         var folders = new ArrayList<Path>();
-        for (var program :
-                plan.entries().stream()
-                        .flatMap(it -> it.programs(programs).stream())
-                        .flatMap(it -> it.realPrograms().stream())
-                        .distinct()
-                        .toList()) {
+        for (var program : plan.entries().stream()
+                .flatMap(it -> it.programs(programs).stream())
+                .flatMap(it -> it.realPrograms().stream())
+                .distinct()
+                .toList()) {
             var home = program.resolveSibling("");
             if (!folders.contains(home)) {
                 folders.add(home);
             }
             progress.accept("Adding " + program);
-            var target =
-                    Files.createDirectories(kit.resolve("tools/" + (folders.indexOf(home) + 1)));
-            Files.copy(
-                    program,
-                    target.resolve(program.getFileName()),
-                    StandardCopyOption.COPY_ATTRIBUTES);
+            var target = Files.createDirectories(kit.resolve("tools/" + (folders.indexOf(home) + 1)));
+            Files.copy(program, target.resolve(program.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
 

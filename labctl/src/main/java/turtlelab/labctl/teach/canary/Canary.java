@@ -38,10 +38,7 @@ public final class Canary {
         var lab = LiveLab.on(folder.recorded().orElseThrow(), folder);
         var lifetime = Deadline.in(Duration.ofSeconds(Long.parseLong(args[3])), lab.time());
         var canary = new Canary(lab, Path.of(args[1]), args[2]);
-        Thread.ofPlatform()
-                .daemon()
-                .name("changes")
-                .start(new ChangeRecorder(lab, Path.of(args[1]))::run);
+        Thread.ofPlatform().daemon().name("changes").start(new ChangeRecorder(lab, Path.of(args[1]))::run);
         var shop = Thread.ofPlatform().daemon().name("orders").start(canary::runOrders);
         var process = new CanaryProcess(folder);
         var _ = lifetime.await(POLL_INTERVAL, () -> !process.directoryExists() || !shop.isAlive());

@@ -34,8 +34,7 @@ public final class CanaryProcess {
      *
      * @param shopDir the directory of its order log and cache
      */
-    public void ensureRunning(Path shopDir, String firstNode, Duration lifetime)
-            throws InterruptedException {
+    public void ensureRunning(Path shopDir, String firstNode, Duration lifetime) throws InterruptedException {
         if (isRunning()) {
             return;
         }

@@ -17,19 +17,18 @@ final class ChangeDetector {
     /**
      * Methods and their etcdctl subcommands, in the order of a typical repair. Txn is the shop's.
      */
-    private static final List<Map.Entry<String, String>> VERBS =
-            List.of(
-                    Map.entry("Put", "put"),
-                    Map.entry("DeleteRange", "del"),
-                    Map.entry("LeaseGrant", "lease grant"),
-                    Map.entry("LeaseRevoke", "lease revoke"),
-                    Map.entry("Compact", "compaction"),
-                    Map.entry("Defragment", "defrag"),
-                    Map.entry("MoveLeader", "move-leader"),
-                    Map.entry("MemberRemove", "member remove"),
-                    Map.entry("MemberAdd", "member add"),
-                    Map.entry("MemberUpdate", "member update"),
-                    Map.entry("MemberPromote", "member promote"));
+    private static final List<Map.Entry<String, String>> VERBS = List.of(
+            Map.entry("Put", "put"),
+            Map.entry("DeleteRange", "del"),
+            Map.entry("LeaseGrant", "lease grant"),
+            Map.entry("LeaseRevoke", "lease revoke"),
+            Map.entry("Compact", "compaction"),
+            Map.entry("Defragment", "defrag"),
+            Map.entry("MoveLeader", "move-leader"),
+            Map.entry("MemberRemove", "member remove"),
+            Map.entry("MemberAdd", "member add"),
+            Map.entry("MemberUpdate", "member update"),
+            Map.entry("MemberPromote", "member promote"));
 
     private final String node;
     private final Predicate<String> hasDisarmed;
@@ -55,13 +54,11 @@ final class ChangeDetector {
             return List.of();
         }
         var counts = new HashMap<String, Long>();
-        counters.countNew(metrics)
-                .forEach(
-                        (rpc, count) -> {
-                            if (rpc.isOk()) {
-                                counts.put(rpc.method(), count);
-                            }
-                        });
+        counters.countNew(metrics).forEach((rpc, count) -> {
+            if (rpc.isOk()) {
+                counts.put(rpc.method(), count);
+            }
+        });
         long from = lastScrape;
         lastScrape = began;
         var verbs = verbs(counts);

@@ -71,9 +71,7 @@ final class ChangeRecorder {
 
     private void readLogs() {
         for (var node : lab.lab().nodes()) {
-            logOf(node).stream()
-                    .filter(DISARMED.asPredicate())
-                    .forEach(it -> disarmed.put(node.name(), it));
+            logOf(node).stream().filter(DISARMED.asPredicate()).forEach(it -> disarmed.put(node.name(), it));
         }
     }
 

@@ -55,12 +55,7 @@ public final class OrderLog {
 
     private void append(ShopOrder order) {
         try {
-            Files.writeString(
-                    file,
-                    order.line() + "\n",
-                    UTF_8,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            Files.writeString(file, order.line() + "\n", UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,8 +16,7 @@ import turtlelab.labctl.lab.SharedFile;
  * last seen revision, whichever cluster responds.
  */
 public final class PriceCache {
-    private static final Pattern FILE_FORMAT =
-            Pattern.compile("(?s)([0-9]{1,18}) ([0-9]{1,18}) (.*)");
+    private static final Pattern FILE_FORMAT = Pattern.compile("(?s)([0-9]{1,18}) ([0-9]{1,18}) (.*)");
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final Path file;
@@ -44,8 +43,7 @@ public final class PriceCache {
     }
 
     private static State state(Matcher parts) {
-        return new State(
-                Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), parts.group(3));
+        return new State(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), parts.group(3));
     }
 
     /** Reads the price, as at the shop's start; returns whether the node responded. */
@@ -62,10 +60,9 @@ public final class PriceCache {
             return;
         }
         long handled = state.get().restarted();
-        long requested =
-                store.read(ShopStore.RESTART)
-                        .map(ShopStore.ReadResult::modRevision)
-                        .orElse(handled);
+        long requested = store.read(ShopStore.RESTART)
+                .map(ShopStore.ReadResult::modRevision)
+                .orElse(handled);
         if (requested != handled && stopWatch()) {
             var _ = fill(store, requested); // else the next round tries again
         }
@@ -84,10 +81,9 @@ public final class PriceCache {
         try (var changes = new AllKeysWatch(store.node().gateway(), state.revision() + 1)) {
             while (!Thread.currentThread().isInterrupted()) {
                 for (var change : changes.next()) {
-                    var price =
-                            change.key().equals(ShopStore.PRICE)
-                                    ? change.value().orElse("")
-                                    : state.price();
+                    var price = change.key().equals(ShopStore.PRICE)
+                            ? change.value().orElse("")
+                            : state.price();
                     state = new State(change.revision(), state.restarted(), price);
                     save(state);
                 }

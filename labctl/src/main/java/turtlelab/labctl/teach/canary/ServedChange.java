@@ -9,8 +9,7 @@ import turtlelab.labctl.lab.CommandLog;
  * @param verb the etcdctl subcommand that sends such a request
  */
 public record ServedChange(long from, long to, String node, String verb) {
-    private static final List<String> MEMBERSHIP_COMMANDS =
-            List.of("add", "replace", "join", "heal", "remove-member");
+    private static final List<String> MEMBERSHIP_COMMANDS = List.of("add", "replace", "join", "heal", "remove-member");
 
     /** Whether this labctl command may have sent it, and is therefore counted in its place. */
     public boolean isExplainedBy(CommandLog.Entry command) {
@@ -26,7 +25,6 @@ public record ServedChange(long from, long to, String node, String verb) {
         }
         return words.contains("bench")
                 || words.contains("check")
-                || (verb.startsWith("member ")
-                        && MEMBERSHIP_COMMANDS.stream().anyMatch(words::contains));
+                || (verb.startsWith("member ") && MEMBERSHIP_COMMANDS.stream().anyMatch(words::contains));
     }
 }

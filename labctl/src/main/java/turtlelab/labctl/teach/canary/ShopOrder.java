@@ -19,8 +19,7 @@ public record ShopOrder(int number, long at, String node, long millis) {
     public static final String PREFIX = "orders/";
 
     private static final List<String> GOODS = List.of("kelp", "lettuce", "shrimp", "dandelion");
-    private static final Pattern LINE =
-            Pattern.compile(PREFIX + "([0-9]{1,9}) \\S+ (\\S+) (\\S+) ([0-9]{1,9})ms");
+    private static final Pattern LINE = Pattern.compile(PREFIX + "([0-9]{1,9}) \\S+ (\\S+) (\\S+) ([0-9]{1,9})ms");
 
     static String key(int number) {
         return String.format(Locale.ROOT, "%s%05d", PREFIX, number);

@@ -62,7 +62,6 @@ public record ShopStore(NodeClient node) {
 
     /** The number of keys with this prefix, by a serializable read. */
     public Optional<Long> count(String prefix) {
-        return read(RangeQuery.ofPrefix(prefix).countOnly().serializable())
-                .map(RemoteKeySpace.Items::count);
+        return read(RangeQuery.ofPrefix(prefix).countOnly().serializable()).map(RemoteKeySpace.Items::count);
     }
 }

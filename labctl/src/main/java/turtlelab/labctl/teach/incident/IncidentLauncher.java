@@ -38,18 +38,9 @@ public record IncidentLauncher(LessonHost host, LessonTarget target, RandomGener
             var roles = IncidentRoles.draw(random);
             var exercise = IncidentExercise.setUp(host, files, roles, target);
             new CanaryProcess(host.folder())
-                    .ensureRunning(
-                            store.path(),
-                            exercise.definition().canaryNode(),
-                            IncidentSession.MAX_DURATION);
-            var attempt =
-                    new IncidentAttempt(
-                            files.name(),
-                            roles.toCast(),
-                            blind,
-                            FaultStore.now(),
-                            List.of(),
-                            exercise.describe());
+                    .ensureRunning(store.path(), exercise.definition().canaryNode(), IncidentSession.MAX_DURATION);
+            var attempt = new IncidentAttempt(
+                    files.name(), roles.toCast(), blind, FaultStore.now(), List.of(), exercise.describe());
             store.commands().enable();
             store.save(attempt);
         } finally {

@@ -66,31 +66,18 @@ public final class IncidentSession {
     /** The current report of an open attempt. Contacts no node. */
     static AttemptRecord report(IncidentStore store, IncidentAttempt attempt) {
         long millis = Math.max(0, FaultStore.now() - attempt.began());
-        var acknowledged =
-                new OrderLog(store.path())
-                        .orders().stream().map(it -> it.at() - attempt.began()).toList();
+        var acknowledged = new OrderLog(store.path())
+                .orders().stream().map(it -> it.at() - attempt.began()).toList();
         var commands = store.commands().entries();
-        var typed =
-                commands.stream()
-                        .map(
-                                it ->
-                                        new IncidentStep(
-                                                it.at() - attempt.began(), it.words(), it.exit()));
-        var served =
-                new ChangeLog(store.path())
-                        .besides(commands).stream()
-                                .map(
-                                        it ->
-                                                IncidentStep.served(
-                                                        it.to() - attempt.began(),
-                                                        it.verb(),
-                                                        it.node()));
-        var steps =
-                Stream.concat(typed, served)
-                        .sorted(Comparator.comparingLong(IncidentStep::at))
-                        .filter(it -> it.at() >= 0 && !it.asksThePager())
-                        .limit(MAX_STEPS)
-                        .toList();
+        var typed = commands.stream().map(it -> new IncidentStep(it.at() - attempt.began(), it.words(), it.exit()));
+        var served = new ChangeLog(store.path())
+                .besides(commands).stream()
+                        .map(it -> IncidentStep.served(it.to() - attempt.began(), it.verb(), it.node()));
+        var steps = Stream.concat(typed, served)
+                .sorted(Comparator.comparingLong(IncidentStep::at))
+                .filter(it -> it.at() >= 0 && !it.asksThePager())
+                .limit(MAX_STEPS)
+                .toList();
         var outages = Outage.between(acknowledged, Math.min(millis, MAX_DURATION.toMillis()));
         return new AttemptRecord(attempt, millis, outages, steps, AttemptRecord.State.OPEN, 0);
     }
@@ -100,11 +87,8 @@ public final class IncidentSession {
         long now = FaultStore.now();
         var live = host.existingLab();
         if (live.isPresent() && new CanaryProcess(store.folder()).isRunning()) {
-            var _ =
-                    Deadline.in(LAST_CHANGE_TIMEOUT, live.get().time())
-                            .await(
-                                    POLL_INTERVAL,
-                                    () -> new ChangeLog(store.path()).isCompleteUntil(now));
+            var _ = Deadline.in(LAST_CHANGE_TIMEOUT, live.get().time())
+                    .await(POLL_INTERVAL, () -> new ChangeLog(store.path()).isCompleteUntil(now));
         }
         return report();
     }
@@ -118,12 +102,8 @@ public final class IncidentSession {
         var orders = orderLog().orders();
         if (!orders.isEmpty()) {
             var last = orders.getLast();
-            symptoms.add(
-                    "The last order was acknowledged %d s ago, by %s, and took %d ms."
-                            .formatted(
-                                    (FaultStore.now() - last.at()) / 1000,
-                                    last.node(),
-                                    last.millis()));
+            symptoms.add("The last order was acknowledged %d s ago, by %s, and took %d ms."
+                    .formatted((FaultStore.now() - last.at()) / 1000, last.node(), last.millis()));
         }
         var cache = new PriceCache(store.path()).state();
         var price = "The shop sells at %s, and has seen revision %d.";
@@ -150,16 +130,10 @@ public final class IncidentSession {
             return Optional.empty();
         }
         var sentence = found.message(orderLog().file());
-        long excusedUntil =
-                !found.lost().isEmpty() && exercise().definition().losesOrders()
-                        ? attempt.began()
-                        : 0;
+        long excusedUntil = !found.lost().isEmpty() && exercise().definition().losesOrders() ? attempt.began() : 0;
         boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > excusedUntil);
-        save(
-                attempt.with(
-                        isOwnLoss ? IncidentAttempt.Kind.LOSS : IncidentAttempt.Kind.TOO_EARLY,
-                        sentence,
-                        FaultStore.now()));
+        save(attempt.with(
+                isOwnLoss ? IncidentAttempt.Kind.LOSS : IncidentAttempt.Kind.TOO_EARLY, sentence, FaultStore.now()));
         return Optional.of(sentence);
     }
 
@@ -168,10 +142,7 @@ public final class IncidentSession {
      */
     public AttemptRecord giveUp() throws InterruptedException {
         var found = checkRepair(Duration.ZERO);
-        var state =
-                found.problem().isEmpty()
-                        ? AttemptRecord.State.REPAIRED
-                        : AttemptRecord.State.GIVEN_UP;
+        var state = found.problem().isEmpty() ? AttemptRecord.State.REPAIRED : AttemptRecord.State.GIVEN_UP;
         var report = finalReport().ended(state, found.lost().size());
         store.close(report);
         return report;
@@ -185,9 +156,10 @@ public final class IncidentSession {
         save(attempt.with(IncidentAttempt.Kind.SOLUTION, "", FaultStore.now()));
         ensureCanary();
         var failures = exercise().solve(output);
-        var found =
-                checkRepair(failures.isEmpty() ? RECOVERY_TIMEOUT : RECOVERY_TIMEOUT.dividedBy(6));
-        return found.isPassed() ? Optional.empty() : Optional.of(found.message(orderLog().file()));
+        var found = checkRepair(failures.isEmpty() ? RECOVERY_TIMEOUT : RECOVERY_TIMEOUT.dividedBy(6));
+        return found.isPassed()
+                ? Optional.empty()
+                : Optional.of(found.message(orderLog().file()));
     }
 
     /** Repeats the check until it finds no problem or times out, since a repair takes a moment. */
@@ -209,10 +181,7 @@ public final class IncidentSession {
 
     private void ensureCanary() throws InterruptedException {
         if (ownLab().isPresent()) {
-            var lifetime =
-                    remaining().compareTo(MIN_CANARY_LIFETIME) > 0
-                            ? remaining()
-                            : MIN_CANARY_LIFETIME;
+            var lifetime = remaining().compareTo(MIN_CANARY_LIFETIME) > 0 ? remaining() : MIN_CANARY_LIFETIME;
             new CanaryProcess(store.folder())
                     .ensureRunning(store.path(), exercise().definition().canaryNode(), lifetime);
         }
@@ -221,8 +190,8 @@ public final class IncidentSession {
     /** True also for a lab restored from a snapshot of the incident's lab. */
     private static boolean hasShop(LiveLab lab) {
         return lab.lab().nodes().stream()
-                .anyMatch(
-                        it -> new ShopStore(lab.client(it)).count(ShopOrder.PREFIX).orElse(0L) > 0);
+                .anyMatch(it ->
+                        new ShopStore(lab.client(it)).count(ShopOrder.PREFIX).orElse(0L) > 0);
     }
 
     private Duration remaining() {

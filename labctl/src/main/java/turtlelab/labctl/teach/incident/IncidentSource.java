@@ -63,7 +63,9 @@ public final class IncidentSource implements LabEventSource {
                 isOpen ? Optional.empty() : Optional.of(attempt.began() + history.millis()),
                 attempt.incident().par().toString(),
                 score.points(),
-                score.costs().stream().map(it -> -it.points() + ": " + it.reason()).toList(),
+                score.costs().stream()
+                        .map(it -> -it.points() + ": " + it.reason())
+                        .toList(),
                 attempt.hints(),
                 isOpen ? List.of() : report.debrief(DEBRIEF_WIDTH));
     }

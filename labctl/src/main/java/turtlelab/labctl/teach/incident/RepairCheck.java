@@ -28,32 +28,27 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
         return new RepairCheck(Optional.of(problem), List.of());
     }
 
-    static RepairCheck of(LiveLab lab, IncidentExercise exercise, OrderLog orderLog)
-            throws InterruptedException {
+    static RepairCheck of(LiveLab lab, IncidentExercise exercise, OrderLog orderLog) throws InterruptedException {
         var status = new ClusterProbe(lab).settle();
-        var healthy =
-                status.reports().stream()
-                        .filter(NodeReport::isHealthy)
-                        .map(NodeReport::node)
-                        .toList();
-        if (healthy.stream()
-                .noneMatch(it -> new ShopStore(lab.client(it)).put("shop/open", "yes"))) {
+        var healthy = status.reports().stream()
+                .filter(NodeReport::isHealthy)
+                .map(NodeReport::node)
+                .toList();
+        if (healthy.stream().noneMatch(it -> new ShopStore(lab.client(it)).put("shop/open", "yes"))) {
             return failed("Service is not back: no turtle acknowledges a write.");
         }
         var problem = exercise.findProblem().or(() -> redundancyProblem(lab, status, healthy));
         return problem.isPresent() ? failed(problem.get()) : ofOrders(lab, orderLog, healthy);
     }
 
-    private static Optional<String> redundancyProblem(
-            LiveLab lab, LabStatus status, List<NodeSpec> healthy) {
+    private static Optional<String> redundancyProblem(LiveLab lab, LabStatus status, List<NodeSpec> healthy) {
         var client = lab.client(healthy.getFirst());
         var members = client.members().toOptional().orElse(List.of());
         if (!status.isHealthy() || healthy.size() < members.size()) {
             return Optional.of("Writes are acknowledged, but not every member is healthy.");
         }
         return members.stream().filter(it -> !it.learner()).count() < MIN_VOTERS
-                ? Optional.of(
-                        "Writes are acknowledged, but it takes three voters to tolerate a failure.")
+                ? Optional.of("Writes are acknowledged, but it takes three voters to tolerate a failure.")
                 : Optional.empty();
     }
 
@@ -76,9 +71,7 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
 
     /** The failure message of a check that did not pass. */
     String message(Path orderLog) {
-        return problem.orElseGet(
-                () ->
-                        "Service is back, but lacks %d of the writes acknowledged in %s, first %s."
-                                .formatted(lost.size(), orderLog, lost.getFirst().key()));
+        return problem.orElseGet(() -> "Service is back, but lacks %d of the writes acknowledged in %s, first %s."
+                .formatted(lost.size(), orderLog, lost.getFirst().key()));
     }
 }

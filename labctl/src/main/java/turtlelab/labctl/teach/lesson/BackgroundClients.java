@@ -21,16 +21,11 @@ record BackgroundClients(ProgressStore store) {
 
     /** Starts a command, and returns its number. */
     int start(ShellCommand command) throws IOException {
-        int number =
-                IntStream.rangeClosed(1, MAX_CLIENTS)
-                        .filter(it -> client(it).process().isEmpty())
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        LabException.refused(
-                                                MAX_CLIENTS
-                                                        + " commands run in the background: `labctl"
-                                                        + " lesson retry` ends them"));
+        int number = IntStream.rangeClosed(1, MAX_CLIENTS)
+                .filter(it -> client(it).process().isEmpty())
+                .findFirst()
+                .orElseThrow(() -> LabException.refused(
+                        MAX_CLIENTS + " commands run in the background: `labctl" + " lesson retry` ends them"));
         Files.createDirectories(home(number));
         client(number).launch(List.of(), command);
         return number;
@@ -57,7 +52,10 @@ record BackgroundClients(ProgressStore store) {
     }
 
     List<Long> listPids() {
-        return all().stream().flatMap(it -> it.process().stream()).map(NodeProcess::pid).toList();
+        return all().stream()
+                .flatMap(it -> it.process().stream())
+                .map(NodeProcess::pid)
+                .toList();
     }
 
     List<DetachedProcess> all() {

@@ -50,12 +50,12 @@ public final class CommandCapture {
         this.store = new ProgressStore(folder);
         this.args = args;
         this.environment = environment;
-        this.wasForeign = folder.isRecorded() && folder.saved(LessonChecker.OWNER_KEY).isEmpty();
+        this.wasForeign =
+                folder.isRecorded() && folder.saved(LessonChecker.OWNER_KEY).isEmpty();
     }
 
     /** Whether an active lesson needs this command captured. */
-    public static boolean isWanted(
-            LabFolder folder, List<String> args, Map<String, String> environment) {
+    public static boolean isWanted(LabFolder folder, List<String> args, Map<String, String> environment) {
         return new CommandLog(folder, READER).isEnabled()
                 && !environment.containsKey(NESTED)
                 && !IGNORED.contains(args.getFirst())
@@ -90,9 +90,7 @@ public final class CommandCapture {
         } catch (InvalidLessonException | LabException | UncheckedIOException _) {
             return streams; // the next check hits the same error and reports it
         }
-        return Collections.disjoint(RecordedCommand.beforeKeys(args), INTERACTIVE)
-                ? streams.wrap(tee::wrap)
-                : streams;
+        return Collections.disjoint(RecordedCommand.beforeKeys(args), INTERACTIVE) ? streams.wrap(tee::wrap) : streams;
     }
 
     /** Records the finished command. A failure here does not change its exit code. */
@@ -119,35 +117,23 @@ public final class CommandCapture {
         }
     }
 
-    private void record(Lesson lesson, int exit, Supplier<Optional<LiveLab>> lab)
-            throws InterruptedException {
+    private void record(Lesson lesson, int exit, Supplier<Optional<LiveLab>> lab) throws InterruptedException {
         if (!wasForeign && folder.isRecorded() && lesson.uses(args.getFirst())) {
-            folder.save(
-                    LessonChecker.OWNER_KEY, lesson.name()); // the lesson has asked for this lab
+            folder.save(LessonChecker.OWNER_KEY, lesson.name()); // the lesson has asked for this lab
         }
         long at = FaultStore.now();
-        var state =
-                new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(environment))
-                        .observe(lesson, false);
+        var state = new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(environment)).observe(lesson, false);
         store.history()
-                .add(
-                        LessonObservation.of(
-                                at,
-                                new RecordedCommand(args, exit, tee.text(), targetNode(state)),
-                                state));
+                .add(LessonObservation.of(at, new RecordedCommand(args, exit, tee.text(), targetNode(state)), state));
     }
 
     /** The single node that the command targets, by its arguments or else its environment. */
     private String targetNode(ObservedLab state) {
         var typed = String.join(" ", args);
-        var named =
-                typed.contains("-endpoint")
-                        ? typed
-                        : environment.getOrDefault("ETCDCTL_ENDPOINTS", "");
-        var targets =
-                state.nodes().stream()
-                        .filter(it -> named.contains(it.client().replaceFirst(".*//", "")))
-                        .toList();
+        var named = typed.contains("-endpoint") ? typed : environment.getOrDefault("ETCDCTL_ENDPOINTS", "");
+        var targets = state.nodes().stream()
+                .filter(it -> named.contains(it.client().replaceFirst(".*//", "")))
+                .toList();
         return targets.size() == 1 ? targets.getFirst().name() : "";
     }
 }

@@ -40,13 +40,8 @@ public record CourseSource(LabFolder folder, ProgramLocator programs) implements
     private static List<LabEvent.CourseItem> list(LessonCatalog catalog) {
         return catalog.sources().stream()
                 .flatMap(CourseSource::parse)
-                .map(
-                        it ->
-                                new LabEvent.CourseItem(
-                                        it.name(),
-                                        it.title(),
-                                        it.isIncident() ? "Incidents" : it.track(),
-                                        it.minutes()))
+                .map(it -> new LabEvent.CourseItem(
+                        it.name(), it.title(), it.isIncident() ? "Incidents" : it.track(), it.minutes()))
                 .toList();
     }
 }

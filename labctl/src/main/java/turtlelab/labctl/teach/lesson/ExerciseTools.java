@@ -18,27 +18,23 @@ public final class ExerciseTools {
         var incidents = new IncidentStore(host.folder());
         store = incidents.isOpen() ? incidents.exercise() : new ProgressStore(host.folder());
         // Outside an exercise, any lesson without needs selects the usual programs.
-        var files =
-                store.progress().isPresent()
-                        ? store.draft()
-                        : BuiltInLessons.of(host.programs()).sources().getFirst();
+        var files = store.progress().isPresent()
+                ? store.draft()
+                : BuiltInLessons.of(host.programs()).sources().getFirst();
         var lab = host.existingLab();
-        var choice =
-                lab.map(it -> it.lab().engine())
-                        .filter(it -> it != store.target().engine())
-                        .map(EngineChoice::of)
-                        .orElse(store.target().choice());
-        var target =
-                new LessonTarget(
-                        choice, lab.filter(it -> it.driver() instanceof MachineDriver).isPresent());
-        runner =
-                new LessonCommandRunner(
-                        host,
-                        new LessonPrograms(
-                                host.programs(),
-                                files.isIncident() ? files.parseIncident().lesson() : files.parse(),
-                                target),
-                        store);
+        var choice = lab.map(it -> it.lab().engine())
+                .filter(it -> it != store.target().engine())
+                .map(EngineChoice::of)
+                .orElse(store.target().choice());
+        var target = new LessonTarget(
+                choice, lab.filter(it -> it.driver() instanceof MachineDriver).isPresent());
+        runner = new LessonCommandRunner(
+                host,
+                new LessonPrograms(
+                        host.programs(),
+                        files.isIncident() ? files.parseIncident().lesson() : files.parse(),
+                        target),
+                store);
     }
 
     public LessonScope scope() {
@@ -69,14 +65,8 @@ public final class ExerciseTools {
     public boolean nextCreatesLab() {
         var lessons = new ProgressStore(host.folder());
         return lessons.progress()
-                .filter(
-                        it ->
-                                it.step() == it.steps()
-                                        || lessons.draft()
-                                                .parse()
-                                                .step(it.step() + 1)
-                                                .start()
-                                                .isPresent())
+                .filter(it -> it.step() == it.steps()
+                        || lessons.draft().parse().step(it.step() + 1).start().isPresent())
                 .isPresent();
     }
 }

@@ -58,32 +58,18 @@ final class FactCollector {
     }
 
     void addSplit(LabStatus status) {
-        status.split()
-                .ifPresent(
-                        split -> {
-                            facts.put(LabFact.SPLIT.key(), split.cause() + "; " + split.repair());
-                            split.outsiders()
-                                    .forEach(
-                                            it ->
-                                                    facts.put(
-                                                            LabFact.OUTSIDER.key(it.name()),
-                                                            "yes"));
-                        });
+        status.split().ifPresent(split -> {
+            facts.put(LabFact.SPLIT.key(), split.cause() + "; " + split.repair());
+            split.outsiders().forEach(it -> facts.put(LabFact.OUTSIDER.key(it.name()), "yes"));
+        });
     }
 
     /** Adds what the reader's source stores, and returns the values of the lesson's keys. */
     Map<String, String> addStore(LiveLabReader reader) {
-        reader.source()
-                .flatMap(NodeReport::status)
-                .ifPresent(
-                        status -> {
-                            facts.put(LabFact.REVISION.key(), String.valueOf(status.revision()));
-                            facts.put(
-                                    LabFact.ALARM.key(),
-                                    status.isFull()
-                                            ? "NOSPACE"
-                                            : status.isCorrupt() ? "CORRUPT" : "none");
-                        });
+        reader.source().flatMap(NodeReport::status).ifPresent(status -> {
+            facts.put(LabFact.REVISION.key(), String.valueOf(status.revision()));
+            facts.put(LabFact.ALARM.key(), status.isFull() ? "NOSPACE" : status.isCorrupt() ? "CORRUPT" : "none");
+        });
         var values = new TreeMap<String, String>();
         for (var key : lesson.values(CheckKeyword.KEY)) {
             var item = reader.read(RangeQuery.of(key)).flatMap(RemoteKeySpace.Items::first);
@@ -97,11 +83,10 @@ final class FactCollector {
     /** Adds the combined effect of the faults, however they were injected. */
     void addFaults(EffectiveFaults faults) {
         var names = lab.lab().nodes().stream().map(NodeSpec::name).toList();
-        var cut =
-                faults.linkFaults().entrySet().stream()
-                        .filter(it -> it.getValue().cut() || it.getValue().loss() >= 1)
-                        .map(Map.Entry::getKey)
-                        .toList();
+        var cut = faults.linkFaults().entrySet().stream()
+                .filter(it -> it.getValue().cut() || it.getValue().loss() >= 1)
+                .map(Map.Entry::getKey)
+                .toList();
         facts.put(LabFact.CUT_LINKS.key(), String.valueOf(cut.size()));
         for (var name : names) {
             var others = names.stream().filter(it -> !it.equals(name)).toList();
@@ -114,7 +99,6 @@ final class FactCollector {
                 facts.put(LabFact.CUT.key(name), in && out ? "both" : in ? "in" : "out");
             }
         }
-        faults.nodes(FaultKind.DISK_SLOW::equals)
-                .forEach(it -> facts.put(LabFact.SLOW_DISK.key(it), "yes"));
+        faults.nodes(FaultKind.DISK_SLOW::equals).forEach(it -> facts.put(LabFact.SLOW_DISK.key(it), "yes"));
     }
 }

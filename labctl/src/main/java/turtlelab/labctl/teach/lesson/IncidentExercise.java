@@ -42,8 +42,7 @@ public final class IncidentExercise {
      *
      * @param files with one text only
      */
-    public static IncidentExercise setUp(
-            LessonHost host, RawLesson files, IncidentRoles roles, LessonTarget target)
+    public static IncidentExercise setUp(LessonHost host, RawLesson files, IncidentRoles roles, LessonTarget target)
             throws InterruptedException {
         var store = new IncidentStore(host.folder()).exercise();
         var progress = firstProgress(files);
@@ -67,28 +66,12 @@ public final class IncidentExercise {
     private static void migrate(IncidentStore incidents, IncidentAttempt attempt, LiveLab lab) {
         var files = incidents.builtIn(attempt.name());
         var store = incidents.exercise();
-        var target =
-                new LessonTarget(
-                        EngineChoice.of(lab.lab().engine()), lab.driver() instanceof MachineDriver);
-        store.begin(
-                files,
-                Optional.empty(),
-                target,
-                firstProgress(files).next().begunAt(attempt.began()));
-        var members =
-                SharedFile.read(incidents.path().resolve("member.txt")).stream()
-                        .map(it -> new ObservedLab.Member(it, "", false))
-                        .toList();
-        var start =
-                new ObservedLab(
-                        List.of(),
-                        "",
-                        members,
-                        0,
-                        List.of(),
-                        Map.of(),
-                        ObservedLab.NO_WRITE,
-                        Map.of());
+        var target = new LessonTarget(EngineChoice.of(lab.lab().engine()), lab.driver() instanceof MachineDriver);
+        store.begin(files, Optional.empty(), target, firstProgress(files).next().begunAt(attempt.began()));
+        var members = SharedFile.read(incidents.path().resolve("member.txt")).stream()
+                .map(it -> new ObservedLab.Member(it, "", false))
+                .toList();
+        var start = new ObservedLab(List.of(), "", members, 0, List.of(), Map.of(), ObservedLab.NO_WRITE, Map.of());
         store.history().force(LessonObservation.of(attempt.began(), start));
     }
 

@@ -154,8 +154,7 @@ public final class IncidentStore {
 
     private LabException damaged() {
         return LabException.invalid(
-                "%s has a damaged incident: run `labctl incident start --replace`"
-                        .formatted(folder.path()));
+                "%s has a damaged incident: run `labctl incident start --replace`".formatted(folder.path()));
     }
 
     /** Loaded only when there is an incident. */

@@ -26,16 +26,13 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
 
     /** What is known without probing: node names and URLs. */
     static ObservedLab outline(LiveLab lab) {
-        var nodes =
-                lab.lab().nodes().stream()
-                        .map(it -> node(lab, it, ObservedLab.State.STOPPED, 0))
-                        .toList();
-        return new ObservedLab(
-                nodes, "", List.of(), 0, List.of(), Map.of(), ObservedLab.NO_WRITE, Map.of());
+        var nodes = lab.lab().nodes().stream()
+                .map(it -> node(lab, it, ObservedLab.State.STOPPED, 0))
+                .toList();
+        return new ObservedLab(nodes, "", List.of(), 0, List.of(), Map.of(), ObservedLab.NO_WRITE, Map.of());
     }
 
-    private static ObservedLab.Node node(
-            LiveLab lab, NodeSpec node, ObservedLab.State state, long term) {
+    private static ObservedLab.Node node(LiveLab lab, NodeSpec node, ObservedLab.State state, long term) {
         return new ObservedLab.Node(
                 node.name(), lab.endpoint(node), lab.urls(node).peer(), state, term);
     }
@@ -86,20 +83,13 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
         return all.reports().stream()
                 .flatMap(it -> it.status().stream())
                 .filter(it -> it.isLeader() && it.memberId() == own.leader() && !own.isCorrupt())
-                .map(
-                        it ->
-                                own.appliedIndex() < it.commitIndex()
-                                        ? ObservedLab.State.BEHIND
-                                        : ObservedLab.State.CURRENT)
+                .map(it -> own.appliedIndex() < it.commitIndex() ? ObservedLab.State.BEHIND : ObservedLab.State.CURRENT)
                 .findFirst()
                 .orElse(ObservedLab.State.LOST);
     }
 
     private List<ObservedLab.Member> members(NodeSpec source) {
-        return LabMembership.fetch(lab, source)
-                .map(LabMembership::members)
-                .orElse(List.of())
-                .stream()
+        return LabMembership.fetch(lab, source).map(LabMembership::members).orElse(List.of()).stream()
                 .map(it -> new ObservedLab.Member(it.hex(), name(it), it.learner()))
                 .toList();
     }

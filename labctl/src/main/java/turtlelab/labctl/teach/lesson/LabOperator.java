@@ -31,26 +31,23 @@ record LabOperator(LiveLab lab) {
     /** Returns why the operation failed, if it did. */
     Optional<String> apply(LessonLine.Operation operation) throws InterruptedException {
         var subject = operation.subject();
-        boolean isDone =
-                switch (operation.kind()) {
-                    case FILL -> fill(subject);
-                    case OVERWRITE -> overwrite(subject, operation.times());
-                    case PLACE_ORDERS -> placeOrders(subject, operation.times());
-                    case CACHE_PRICE ->
-                            retry(() -> new PriceCache(shopDir()).fill(shop(subject), 0));
-                    default -> {
-                        change(operation.kind(), lab.lab().node(subject));
-                        yield true;
-                    }
-                };
+        boolean isDone = switch (operation.kind()) {
+            case FILL -> fill(subject);
+            case OVERWRITE -> overwrite(subject, operation.times());
+            case PLACE_ORDERS -> placeOrders(subject, operation.times());
+            case CACHE_PRICE -> retry(() -> new PriceCache(shopDir()).fill(shop(subject), 0));
+            default -> {
+                change(operation.kind(), lab.lab().node(subject));
+                yield true;
+            }
+        };
         if (isDone) {
             return Optional.empty();
         }
         return Optional.of(
                 operation.kind() == LabOperation.FILL
                         ? "the quota is not reached: lower quota-backend-bytes under 'settings'"
-                        : "the cluster does not serve '%s: %s'"
-                                .formatted(operation.kind(), subject));
+                        : "the cluster does not serve '%s: %s'".formatted(operation.kind(), subject));
     }
 
     /** The commands that write the acknowledged orders which this node lacks. */
@@ -58,11 +55,8 @@ record LabOperator(LiveLab lab) {
         var url = lab.endpoint(lab.lab().node(node));
         var commands = new ArrayList<LessonLine.Run>();
         for (var order : shop(node).missing(new OrderLog(shopDir()).orders()).orElse(List.of())) {
-            commands.add(
-                    new LessonLine.Run(
-                            List.of("ctl", "--endpoints", url, "put", order.key(), order.value()),
-                            false,
-                            ""));
+            commands.add(new LessonLine.Run(
+                    List.of("ctl", "--endpoints", url, "put", order.key(), order.value()), false, ""));
         }
         return commands;
     }
@@ -120,16 +114,14 @@ record LabOperator(LiveLab lab) {
         var left = new AtomicInteger(times);
         var deadline = Deadline.in(LessonLineRunner.TIMEOUT, lab.time());
         while (left.get() > 0 && !deadline.isOver()) {
-            InParallel.forEach(
-                    Collections.nCopies(WRITERS, node),
-                    client -> {
-                        while (left.get() > 0
-                                && client.put(key, String.valueOf(times - left.get()))
-                                        .toOptional()
-                                        .isPresent()) {
-                            left.decrementAndGet();
-                        }
-                    });
+            InParallel.forEach(Collections.nCopies(WRITERS, node), client -> {
+                while (left.get() > 0
+                        && client.put(key, String.valueOf(times - left.get()))
+                                .toOptional()
+                                .isPresent()) {
+                    left.decrementAndGet();
+                }
+            });
             lab.time().pause(LessonLineRunner.POLL_INTERVAL);
         }
         return left.get() <= 0;
@@ -146,8 +138,7 @@ record LabOperator(LiveLab lab) {
     }
 
     private boolean retry(BooleanSupplier request) throws InterruptedException {
-        return Deadline.in(LessonLineRunner.TIMEOUT, lab.time())
-                .await(LessonLineRunner.POLL_INTERVAL, request);
+        return Deadline.in(LessonLineRunner.TIMEOUT, lab.time()).await(LessonLineRunner.POLL_INTERVAL, request);
     }
 
     private ShopStore shop(String node) {

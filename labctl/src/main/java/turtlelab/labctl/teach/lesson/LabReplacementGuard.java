@@ -18,12 +18,10 @@ public record LabReplacementGuard(LiveLab lab) {
     public void requireExpendable() throws InterruptedException {
         var reason = reasonToKeep();
         if (reason.isPresent()) {
-            throw LabException.refused(
-                    reason.get()
-                            + (lab.driver() instanceof MachineDriver
-                                    ? ": pass --replace to delete the data of their cluster; the"
-                                            + " machines stay"
-                                    : ": pass --replace to take the lab down, with all its data"));
+            throw LabException.refused(reason.get()
+                    + (lab.driver() instanceof MachineDriver
+                            ? ": pass --replace to delete the data of their cluster; the" + " machines stay"
+                            : ": pass --replace to take the lab down, with all its data"));
         }
     }
 
@@ -34,45 +32,35 @@ public record LabReplacementGuard(LiveLab lab) {
             return Optional.of("an incident is open, which `labctl incident` shows");
         }
         if (lab.driver().hasInstalledDaemon()) {
-            return Optional.of("this lab has machines of the driver " + lab.lab().driver());
+            return Optional.of(
+                    "this lab has machines of the driver " + lab.lab().driver());
         }
         if (lab.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
             return Optional.empty(); // its keys are the lesson's
         }
         boolean isShop = incidents.ownsLab();
-        var counts =
-                InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
-                        .flatMap(Optional::stream)
-                        .toList();
+        var counts = InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
+                .flatMap(Optional::stream)
+                .toList();
         // Only a majority is sure to have every acknowledged key.
         if (counts.size() <= (isShop ? 0 : lab.lab().nodes().size() / 2)) {
             return Optional.of("this lab does not respond, and may hold keys of yours");
         }
-        return counts.stream()
-                .filter(it -> it > 0)
-                .findAny()
-                .map(_ -> "this lab holds keys of yours");
+        return counts.stream().filter(it -> it > 0).findAny().map(_ -> "this lab holds keys of yours");
     }
 
     /** Counts the total first, so that a concurrent order is not mistaken for a user's key. */
     private static Optional<Long> userKeys(NodeClient node, boolean isShop) {
         var store = new ShopStore(node);
         var all = store.count("");
-        long own =
-                Stream.of(ShopOrder.PREFIX, "shop/")
-                        .filter(_ -> isShop)
-                        .mapToLong(it -> store.count(it).orElse(0L))
-                        .sum();
-        long ofV2 =
-                node.v2("/").toOptional().stream()
-                        .flatMap(it -> it.path("node").path("nodes").valueStream())
-                        .filter(
-                                it ->
-                                        !(isShop
-                                                && it.path("key")
-                                                        .asText()
-                                                        .equals(ShopStore.SESSIONS)))
-                        .count();
+        long own = Stream.of(ShopOrder.PREFIX, "shop/")
+                .filter(_ -> isShop)
+                .mapToLong(it -> store.count(it).orElse(0L))
+                .sum();
+        long ofV2 = node.v2("/").toOptional().stream()
+                .flatMap(it -> it.path("node").path("nodes").valueStream())
+                .filter(it -> !(isShop && it.path("key").asText().equals(ShopStore.SESSIONS)))
+                .count();
         return all.map(it -> Math.max(0, it - own) + ofV2);
     }
 }

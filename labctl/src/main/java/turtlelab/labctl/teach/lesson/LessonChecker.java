@@ -36,8 +36,7 @@ public final class LessonChecker {
 
     static final String NOT_READY =
             "The lab of this step is not ready. If it is not being created: `labctl lesson retry`.";
-    static final String GONE =
-            "The lab of this lesson is gone. `labctl lesson retry` brings it back.";
+    static final String GONE = "The lab of this lesson is gone. `labctl lesson retry` brings it back.";
 
     private final LabFolder folder;
     private final ProgressStore store;
@@ -45,16 +44,12 @@ public final class LessonChecker {
     private final ProgramLocator locator;
     private Optional<Map.Entry<RawLesson, Lesson>> parsed = Optional.empty();
 
-    public LessonChecker(
-            LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
+    public LessonChecker(LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
         this(folder, new ProgressStore(folder), lab, programLocator);
     }
 
     LessonChecker(
-            LabFolder folder,
-            ProgressStore store,
-            Supplier<Optional<LiveLab>> lab,
-            ProgramLocator programLocator) {
+            LabFolder folder, ProgressStore store, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
         this.folder = folder;
         this.store = store;
         this.lab = lab;
@@ -74,10 +69,7 @@ public final class LessonChecker {
         }
         var session = evaluate(readLesson(), progress.get());
         store.setFailingCheck(session.unmet().stream().findFirst().orElse(""));
-        return Optional.of(
-                session.unmet().isEmpty()
-                        ? update(session, it -> it.metAt(FaultStore.now()))
-                        : session);
+        return Optional.of(session.unmet().isEmpty() ? update(session, it -> it.metAt(FaultStore.now())) : session);
     }
 
     /** A view checks every second, and the files seldom change. */
@@ -94,13 +86,13 @@ public final class LessonChecker {
         return session.with(store.change(session.progress(), change));
     }
 
-    private LessonSession evaluate(Lesson lesson, LessonProgress progress)
-            throws InterruptedException {
+    private LessonSession evaluate(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var lessonSetup = lesson.startOf(progress.step());
         boolean isRecorded = !canCreate(lessonSetup);
         if (!progress.hasBegun() || progress.met()) {
             var history = store.history().read();
-            var last = history.isEmpty() ? ObservedLab.NOTHING : history.getLast().scene();
+            var last =
+                    history.isEmpty() ? ObservedLab.NOTHING : history.getLast().scene();
             var unmet = progress.met() ? List.<String>of() : List.of(NOT_READY);
             return new LessonSession(
                     lesson,
@@ -112,12 +104,9 @@ public final class LessonChecker {
         }
         var timeline = timeline(lesson, progress);
         if (isRecorded) {
-            return new LessonSession(
-                    lesson, progress, timeline.placeholders(), true, List.of(), Optional.empty());
+            return new LessonSession(lesson, progress, timeline.placeholders(), true, List.of(), Optional.empty());
         }
-        boolean isGone =
-                lessonSetup.size() > 0
-                        && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
+        boolean isGone = lessonSetup.size() > 0 && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
         var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions(lesson, progress.step()));
         return new LessonSession(
                 lesson,
@@ -128,8 +117,7 @@ public final class LessonChecker {
                 findResult(lesson, progress, timeline.observations()));
     }
 
-    private Optional<String> findResult(
-            Lesson lesson, LessonProgress progress, List<LessonObservation> history) {
+    private Optional<String> findResult(Lesson lesson, LessonProgress progress, List<LessonObservation> history) {
         var step = lesson.step(progress.step());
         if (step.repeatsMoves()) {
             return folder.saved(RULE_EFFECT_KEY).filter(_ -> progress.hasBegun());
@@ -144,10 +132,9 @@ public final class LessonChecker {
 
     /** The page's actions that would make the step a dead end, each with the reason. */
     Map<String, String> forecastDeadEnds(LessonSession session) {
-        var observed =
-                session.unmet().isEmpty() || session.isDeadEnd()
-                        ? List.<LessonObservation>of()
-                        : observedIn(session.progress(), store.history().read());
+        var observed = session.unmet().isEmpty() || session.isDeadEnd()
+                ? List.<LessonObservation>of()
+                : observedIn(session.progress(), store.history().read());
         return observed.isEmpty()
                 ? Map.of()
                 : new DeadEndForecast(
@@ -156,15 +143,16 @@ public final class LessonChecker {
                         .findAll();
     }
 
-    private static List<LessonObservation> observedIn(
-            LessonProgress progress, List<LessonObservation> history) {
+    private static List<LessonObservation> observedIn(LessonProgress progress, List<LessonObservation> history) {
         return history.stream().filter(it -> it.at() >= progress.here().began()).toList();
     }
 
     /** The conditions of a step that apply to the lab's engine. */
     List<StepCondition> conditions(Lesson lesson, int step) {
         var engine = store.target().engineOf(lesson.startOf(step)).id();
-        return lesson.step(step).check().stream().filter(it -> it.appliesTo(engine)).toList();
+        return lesson.step(step).check().stream()
+                .filter(it -> it.appliesTo(engine))
+                .toList();
     }
 
     ProgressStore store() {
@@ -178,7 +166,8 @@ public final class LessonChecker {
     /** The observations of this step, including a new one. */
     StepHistory timeline(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var conditions = lesson.step(progress.step()).clauses();
-        boolean measures = conditions.anyMatch(it -> it.get(CheckKeyword.WRITE_MS).isPresent());
+        boolean measures =
+                conditions.anyMatch(it -> it.get(CheckKeyword.WRITE_MS).isPresent());
         long at = FaultStore.now();
         var state = observe(lesson, measures);
         var history = store.history().read();
@@ -208,10 +197,7 @@ public final class LessonChecker {
      */
     public void answer(Lesson lesson, String text) throws InterruptedException {
         var state = observe(lesson, false);
-        store.history()
-                .add(
-                        LessonObservation.of(
-                                FaultStore.now(), RecordedCommand.answering(text), state));
+        store.history().add(LessonObservation.of(FaultStore.now(), RecordedCommand.answering(text), state));
     }
 
     LessonPrograms programs(Lesson lesson) {

@@ -32,9 +32,8 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         if (program.isEmpty()) {
             return host.run(ofLabctl(args), input);
         }
-        var output =
-                new LocalShell(TIMEOUT)
-                        .run(reading(input, external(program.get(), args)).in(scratch()));
+        var output = new LocalShell(TIMEOUT)
+                .run(reading(input, external(program.get(), args)).in(scratch()));
         return new LessonHost.CommandResult(output.exitCode(), output.out());
     }
 
@@ -42,12 +41,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     private ShellCommand reading(String input, List<String> argv) throws IOException {
         var file = Files.writeString(Files.createTempFile(scratch(), ".input", ""), input);
         var all =
-                new ArrayList<>(
-                        List.of(
-                                "/bin/sh",
-                                "-c",
-                                "exec <\"$0\" 2>&1; rm \"$0\"; exec \"$@\"",
-                                file.toString()));
+                new ArrayList<>(List.of("/bin/sh", "-c", "exec <\"$0\" 2>&1; rm \"$0\"; exec \"$@\"", file.toString()));
         all.addAll(argv);
         return ShellCommand.of(all);
     }
@@ -55,19 +49,14 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     /** Starts a client in the background, and returns its number. */
     int start(List<String> args, String input) throws IOException {
         check(args);
-        var command =
-                program(args)
-                        .map(it -> ShellCommand.of(external(it, args)))
-                        .orElseGet(
-                                () -> {
-                                    var labctl =
-                                            new LessonServices(host.folder())
-                                                    .command(ofLabctl(args));
-                                    return ShellCommand.of(withVariables(Map.of(), labctl.args()))
-                                            .with(labctl.environment());
-                                });
-        return new BackgroundClients(store)
-                .start(reading(input, command.args()).with(command.environment()));
+        var command = program(args)
+                .map(it -> ShellCommand.of(external(it, args)))
+                .orElseGet(() -> {
+                    var labctl = new LessonServices(host.folder()).command(ofLabctl(args));
+                    return ShellCommand.of(withVariables(Map.of(), labctl.args()))
+                            .with(labctl.environment());
+                });
+        return new BackgroundClients(store).start(reading(input, command.args()).with(command.environment()));
     }
 
     String get(String url) throws IOException {
@@ -80,10 +69,8 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         if (args.getFirst().matches("ctl|etcdctl|kubectl|auto")) {
             var _ = lab(); // without one, they would fall back to a default address
         }
-        if (programs.target().onMachines()
-                && args.getFirst().matches("down|dns-cluster|incident")) {
-            throw new RefusedLineException(
-                    "a lesson may not destroy machines: start it without --driver");
+        if (programs.target().onMachines() && args.getFirst().matches("down|dns-cluster|incident")) {
+            throw new RefusedLineException("a lesson may not destroy machines: start it without --driver");
         }
     }
 
@@ -95,12 +82,11 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         var planned = programs.target().onMachines() ? live.lab() : live.lab().withNodes(MAX_NODES);
         for (var node : planned.nodes()) {
             var address = live.driver().location(node).address();
-            addresses.addAll(
-                    List.of(
-                            address,
-                            address + ":" + ports.client(),
-                            address + ":" + ports.peer(),
-                            live.driver().endpoint(node, ports.client())));
+            addresses.addAll(List.of(
+                    address,
+                    address + ":" + ports.client(),
+                    address + ":" + ports.peer(),
+                    live.driver().endpoint(node, ports.client())));
         }
         return new LessonScope(
                 addresses::contains,
@@ -113,20 +99,14 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     private Optional<Path> program(List<String> args) {
         return switch (args.getFirst()) {
             case "etcdctl" ->
-                    args.containsAll(List.of("snapshot", "restore"))
-                            ? programs.realEtcdutl()
-                            : programs.realEtcdctl();
+                args.containsAll(List.of("snapshot", "restore")) ? programs.realEtcdutl() : programs.realEtcdctl();
             case "etcdutl" -> programs.realEtcdutl();
             case "kubectl" ->
-                    Optional.of(
-                            host.programs()
-                                    .onPath("kubectl")
-                                    .filter(_ -> new KubeControlPlane(lab()).exists())
-                                    .orElseThrow(
-                                            () ->
-                                                    new RefusedLineException(
-                                                            "it needs kubectl on the PATH, and"
-                                                                    + " `labctl kube up`")));
+                Optional.of(host.programs()
+                        .onPath("kubectl")
+                        .filter(_ -> new KubeControlPlane(lab()).exists())
+                        .orElseThrow(() ->
+                                new RefusedLineException("it needs kubectl on the PATH, and" + " `labctl kube up`")));
             default -> Optional.empty();
         };
     }
@@ -154,14 +134,12 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
 
     private List<String> external(Path program, List<String> args) {
         var variables = new HashMap<String, String>();
-        host.existingLab()
-                .ifPresent(
-                        lab -> {
-                            variables.putAll(new KubeControlPlane(lab).environment());
-                            if (!has(args, "--endpoints")) {
-                                variables.put("ETCDCTL_ENDPOINTS", lab.endpoints());
-                            }
-                        });
+        host.existingLab().ifPresent(lab -> {
+            variables.putAll(new KubeControlPlane(lab).environment());
+            if (!has(args, "--endpoints")) {
+                variables.put("ETCDCTL_ENDPOINTS", lab.endpoints());
+            }
+        });
         var argv = new ArrayList<>(args);
         argv.set(0, program.toAbsolutePath().toString());
         return withVariables(variables, argv);
@@ -179,9 +157,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     }
 
     private static boolean has(List<String> args, String prefix) {
-        return args.stream()
-                .takeWhile(it -> !it.equals("--"))
-                .anyMatch(it -> it.startsWith(prefix));
+        return args.stream().takeWhile(it -> !it.equals("--")).anyMatch(it -> it.startsWith(prefix));
     }
 
     private LiveLab lab() {

@@ -48,23 +48,16 @@ public final class LessonController {
      * @param replace whether to replace a lab that may hold user data
      * @param step where to begin; the solutions of earlier steps are replayed
      */
-    public void start(
-            RawLesson rawLesson,
-            Optional<Path> origin,
-            LessonTarget target,
-            boolean replace,
-            int step)
+    public void start(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace, int step)
             throws InterruptedException {
         var lesson = rawLesson.parse();
         int steps = lesson.steps().size();
         if (step < 1 || step > steps) {
-            throw LabException.invalid(
-                    "%s has no step %d: use 1 to %d".formatted(lesson.name(), step, steps));
+            throw LabException.invalid("%s has no step %d: use 1 to %d".formatted(lesson.name(), step, steps));
         }
         checkStart(lesson, target, replace);
-        var first =
-                LessonProgress.begin(lesson.name(), lesson.minutes(), steps, FaultStore.now())
-                        .before(lesson.firstToReplay(step));
+        var first = LessonProgress.begin(lesson.name(), lesson.minutes(), steps, FaultStore.now())
+                .before(lesson.firstToReplay(step));
         store.begin(rawLesson, origin, target, first);
         new CommandLog(host.folder(), CommandCapture.READER).enable();
         removeLab();
@@ -78,22 +71,16 @@ public final class LessonController {
 
     private void replayStep() throws InterruptedException {
         var session = checker.check().orElseThrow();
-        host.showProgress(
-                "Replaying step %d, %s …"
-                        .formatted(session.progress().step(), session.step().name()));
-        var problems =
-                session.progress().met()
-                        ? List.<String>of()
-                        : solve(session, LessonStep.Variant.SOLVE, _ -> {});
+        host.showProgress("Replaying step %d, %s …"
+                .formatted(session.progress().step(), session.step().name()));
+        var problems = session.progress().met() ? List.<String>of() : solve(session, LessonStep.Variant.SOLVE, _ -> {});
         var solved = checker.check().orElseThrow();
         if (!solved.progress().met()) {
-            var why =
-                    Stream.concat(problems.stream(), solved.unmet().stream())
-                            .findFirst()
-                            .orElse("");
-            throw LabException.unavailable(
-                    "the solution of step %d did not work, so the lesson stays there: %s"
-                            .formatted(solved.progress().step(), why));
+            var why = Stream.concat(problems.stream(), solved.unmet().stream())
+                    .findFirst()
+                    .orElse("");
+            throw LabException.unavailable("the solution of step %d did not work, so the lesson stays there: %s"
+                    .formatted(solved.progress().step(), why));
         }
         next(solved, true);
     }
@@ -104,8 +91,7 @@ public final class LessonController {
     }
 
     /** Begins a step of the current lesson with a new lab, and keeps the learner's hints. */
-    public void retry(LessonProgress earlier, int step, boolean replace)
-            throws InterruptedException {
+    public void retry(LessonProgress earlier, int step, boolean replace) throws InterruptedException {
         start(store.draft(), store.origin(), store.target(), replace, step);
         store.progress().ifPresent(now -> store.change(now, it -> it.continuing(earlier)));
     }
@@ -125,8 +111,7 @@ public final class LessonController {
         }
         if (lesson.step(next.step()).repeatsMoves()) {
             var runner = new LessonLineRunner(host, checker, lesson, _ -> {}, true);
-            var effect =
-                    new MoveRepeater(host.existingLab().orElseThrow(), runner, next).repeat(moves);
+            var effect = new MoveRepeater(host.existingLab().orElseThrow(), runner, next).repeat(moves);
             host.folder().save(LessonChecker.RULE_EFFECT_KEY, effect);
         }
         beginStep(lesson, next);
@@ -154,8 +139,7 @@ public final class LessonController {
     }
 
     /** Runs a command of the step's text, and returns whether it succeeded. */
-    public boolean run(LessonSession session, int number, Consumer<String> output)
-            throws InterruptedException {
+    public boolean run(LessonSession session, int number, Consumer<String> output) throws InterruptedException {
         if (host.existingLab().isPresent()
                 && host.folder().saved(LessonChecker.OWNER_KEY).isEmpty()) {
             throw LabException.refused(LessonChecker.GONE);
@@ -171,8 +155,7 @@ public final class LessonController {
      *
      * @return the deviations from the solution
      */
-    public List<String> solve(
-            LessonSession session, LessonStep.Variant variant, Consumer<String> output)
+    public List<String> solve(LessonSession session, LessonStep.Variant variant, Consumer<String> output)
             throws InterruptedException {
         var runner = new LessonLineRunner(host, checker, session.lesson(), output, true);
         var problems = new ArrayList<String>();
@@ -182,13 +165,9 @@ public final class LessonController {
         if (!variant.solves()) {
             return problems;
         }
-        var timeout =
-                problems.isEmpty()
-                        ? LessonLineRunner.TIMEOUT
-                        : LessonLineRunner.TIMEOUT.dividedBy(6);
+        var timeout = problems.isEmpty() ? LessonLineRunner.TIMEOUT : LessonLineRunner.TIMEOUT.dividedBy(6);
         var deadline = Deadline.in(timeout, host.time());
-        while (checker.check().filter(it -> !it.progress().met()).isPresent()
-                && !deadline.isOver()) {
+        while (checker.check().filter(it -> !it.progress().met()).isPresent() && !deadline.isOver()) {
             host.time().pause(LessonLineRunner.POLL_INTERVAL);
         }
         return problems;
@@ -203,8 +182,7 @@ public final class LessonController {
             if (machines.isPresent()) {
                 new MachineReset(machines.get(), ProgressReporter.silent()).run();
                 var original = host.described().withNodes(machines.get().lab().nodes());
-                new UpAction(host.live(original), ProgressReporter.silent(), Duration.ZERO)
-                        .provisionAll();
+                new UpAction(host.live(original), ProgressReporter.silent(), Duration.ZERO).provisionAll();
             } else {
                 down();
             }
@@ -216,23 +194,19 @@ public final class LessonController {
     }
 
     /** Throws if the lesson cannot run, or data might be lost without consent. Changes nothing. */
-    private void checkStart(Lesson lesson, LessonTarget target, boolean replace)
-            throws InterruptedException {
+    private void checkStart(Lesson lesson, LessonTarget target, boolean replace) throws InterruptedException {
         var machines = host.machines();
         var obstacle = new LessonPrograms(host.programs(), lesson, target).obstacle(machines);
         if (obstacle.isPresent()) {
-            throw LabException.invalid(
-                    "the lesson %s cannot start, since %s"
-                            .formatted(lesson.name(), obstacle.get()));
+            throw LabException.invalid("the lesson %s cannot start, since %s".formatted(lesson.name(), obstacle.get()));
         }
         if (replace) {
             return;
         }
         if (machines.isPresent() && !target.onMachines()) {
-            throw LabException.refused(
-                    "this lab runs on VMs, and a local lesson would destroy its machines: pass"
-                            + " --driver vagrant to use them, --seat 1 to leave them alone, or"
-                            + " --replace to destroy them");
+            throw LabException.refused("this lab runs on VMs, and a local lesson would destroy its machines: pass"
+                    + " --driver vagrant to use them, --seat 1 to leave them alone, or"
+                    + " --replace to destroy them");
         }
         var existing = host.existingLab();
         // A lesson goes on with its own machines, and ends its own incident.
@@ -254,10 +228,7 @@ public final class LessonController {
         var lessonSetup = lesson.startOf(progress.step());
         if (checker.canCreate(lessonSetup)) {
             host.showProgress("Setting up the lab of this lesson …");
-            new LessonLabBuilder(
-                            host,
-                            new LessonLineRunner(host, checker, lesson, _ -> {}, true),
-                            progress)
+            new LessonLabBuilder(host, new LessonLineRunner(host, checker, lesson, _ -> {}, true), progress)
                     .build(lessonSetup);
         }
     }

@@ -56,9 +56,7 @@ record LessonHistory(Path file) {
         try {
             var line = (JSON.writeValueAsString(observation) + "\n").getBytes(UTF_8);
             try (var channel = FileChannel.open(file, CREATE, APPEND)) {
-                var _ =
-                        channel.write(
-                                ByteBuffer.wrap(line)); // a single write, as others append too
+                var _ = channel.write(ByteBuffer.wrap(line)); // a single write, as others append too
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

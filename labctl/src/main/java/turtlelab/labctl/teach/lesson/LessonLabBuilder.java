@@ -41,8 +41,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     private static final Duration BOOTSTRAP_POLL = Duration.ofMillis(50);
 
     /** Slow machines need their own timeouts in an incident too. */
-    private static final List<String> MACHINE_SETTINGS =
-            List.of("election-timeout", "heartbeat-interval");
+    private static final List<String> MACHINE_SETTINGS = List.of("election-timeout", "heartbeat-interval");
 
     /** Creates the start state; no node may have data. */
     void build(LessonSetup lessonSetup) throws InterruptedException {
@@ -71,13 +70,11 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             new RuleSwitch(lab).prepare();
         }
         var nodes = lab.lab().nodes().subList(0, setup.nodes());
-        boolean hasClock =
-                !runner.lesson().isIncident()
-                        && new SlowMotionMessages(lab).unsupportedReason().isEmpty();
+        boolean hasClock = !runner.lesson().isIncident()
+                && new SlowMotionMessages(lab).unsupportedReason().isEmpty();
         var leader = setup.leader().filter(_ -> hasClock && setup.nodes() > setup.size() / 2);
         if (hasClock) {
-            lab.faultDaemon()
-                    .startWithoutPauseLimit(leader.isPresent() ? ClockSpeed.HAND : ClockSpeed.FULL);
+            lab.faultDaemon().startWithoutPauseLimit(leader.isPresent() ? ClockSpeed.HAND : ClockSpeed.FULL);
         }
         var provider = new LabProvider(lab, ProgressReporter.silent(), TIMEOUT);
         if (leader.isPresent()) {
@@ -88,9 +85,8 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             provider.start(nodes);
         }
         if (leader.isPresent() && setup.waiting().isEmpty()) {
-            var _ =
-                    Deadline.in(BOOTSTRAP_TIMEOUT, host.time())
-                            .await(BOOTSTRAP_POLL, () -> isBootstrapped(lab, leader.get()));
+            var _ = Deadline.in(BOOTSTRAP_TIMEOUT, host.time())
+                    .await(BOOTSTRAP_POLL, () -> isBootstrapped(lab, leader.get()));
         }
     }
 
@@ -114,18 +110,16 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                     .orElseThrow()
                     .lab()
                     .withEngine(engine)
-                    .withSettings(
-                            settings(inheritedSettings(described.settings()), lessonSetup, engine))
+                    .withSettings(settings(inheritedSettings(described.settings()), lessonSetup, engine))
                     .withTls(lessonSetup.tls());
         }
-        var lab =
-                described
-                        .withDriver(LabFile.defaults().driver())
-                        .withEngine(engine)
-                        .withSettings(settings(LabSettings.NONE, lessonSetup, engine))
-                        .withTls(lessonSetup.tls())
-                        .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
-                        .withNodes(lessonSetup.size());
+        var lab = described
+                .withDriver(LabFile.defaults().driver())
+                .withEngine(engine)
+                .withSettings(settings(LabSettings.NONE, lessonSetup, engine))
+                .withTls(lessonSetup.tls())
+                .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
+                .withNodes(lessonSetup.size());
         return programs.etcd()
                 .filter(_ -> engine == Engine.ETCD)
                 .map(it -> lab.withBinary(lab.nodes(), it.toAbsolutePath().toString()))
@@ -176,52 +170,34 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         if (!(lab.driver() instanceof MachineDriver)) {
             lab.folder().markShortLived();
             lab.create(nodes, host::showProgress);
-            lab.faultDaemon()
-                    .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+            lab.faultDaemon().setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
         }
         var history = runner.checker().store().history().read();
-        var placeholders =
-                runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
+        var placeholders = runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
         var scope = runner.commands().scope();
         lessonSetup
                 .waiting()
-                .forEach(
-                        it ->
-                                it.forEach(
-                                        (flag, value) ->
-                                                scope.checkSetting(
-                                                        flag, placeholders.expand(value))));
-        var initial =
-                nodes.stream()
-                        .filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty())
-                        .toList();
+                .forEach(it -> it.forEach((flag, value) -> scope.checkSetting(flag, placeholders.expand(value))));
+        var initial = nodes.stream()
+                .filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty())
+                .toList();
         InParallel.forEach(
                 nodes,
-                node ->
-                        lab.provision(
-                                node,
-                                initial.contains(node)
-                                        ? BootstrapConfig.newCluster(
-                                                lab.lab().withNodes(initial), lab.driver())
-                                        : fromFlags(
-                                                flags(lessonSetup, nodes.indexOf(node)),
-                                                placeholders)));
+                node -> lab.provision(
+                        node,
+                        initial.contains(node)
+                                ? BootstrapConfig.newCluster(lab.lab().withNodes(initial), lab.driver())
+                                : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
     }
 
     private static Map<String, String> flags(LessonSetup lessonSetup, int index) {
-        return index < lessonSetup.nodes()
-                ? Map.of()
-                : lessonSetup.waiting().get(index - lessonSetup.nodes());
+        return index < lessonSetup.nodes() ? Map.of() : lessonSetup.waiting().get(index - lessonSetup.nodes());
     }
 
-    private static BootstrapConfig fromFlags(
-            Map<String, String> flags, LessonPlaceholders placeholders) {
+    private static BootstrapConfig fromFlags(Map<String, String> flags, LessonPlaceholders placeholders) {
         var variables = new HashMap<String, String>();
-        flags.forEach(
-                (flag, value) ->
-                        variables.put(
-                                "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'),
-                                placeholders.expand(value)));
+        flags.forEach((flag, value) ->
+                variables.put("ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'), placeholders.expand(value)));
         return BootstrapConfig.discovery(variables);
     }
 
@@ -230,8 +206,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         for (var key : keys.entrySet()) {
             BooleanSupplier put =
                     () -> client.put(key.getKey(), key.getValue()).toOptional().isPresent();
-            if (!Deadline.in(LessonLineRunner.TIMEOUT, host.time())
-                    .await(LessonLineRunner.POLL_INTERVAL, put)) {
+            if (!Deadline.in(LessonLineRunner.TIMEOUT, host.time()).await(LessonLineRunner.POLL_INTERVAL, put)) {
                 throw failed("the cluster does not accept the key " + key.getKey());
             }
         }
@@ -248,15 +223,14 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             var transferee = state.member(name);
             if (leader.isPresent() && transferee.isPresent()) {
                 var at = leader.get().client();
-                var _ =
-                        host.run(
-                                List.of(
-                                        "ctl",
-                                        "--endpoints",
-                                        at,
-                                        "move-leader",
-                                        transferee.get().id()),
-                                "");
+                var _ = host.run(
+                        List.of(
+                                "ctl",
+                                "--endpoints",
+                                at,
+                                "move-leader",
+                                transferee.get().id()),
+                        "");
             }
             host.time().pause(LessonLineRunner.POLL_INTERVAL);
             state = runner.checker().observe(runner.lesson(), false);
@@ -273,11 +247,9 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     }
 
     LabException failed(String why) {
-        var message =
-                runner.lesson().isIncident()
-                        ? "the incident cannot be set up, since %s%nSee `labctl doctor`, and retry."
-                        : "the lesson's lab is not ready, since %s%n`labctl lesson retry` tries"
-                                + " again.";
+        var message = runner.lesson().isIncident()
+                ? "the incident cannot be set up, since %s%nSee `labctl doctor`, and retry."
+                : "the lesson's lab is not ready, since %s%n`labctl lesson retry` tries" + " again.";
         return LabException.unavailable(message.formatted(why));
     }
 }

@@ -28,11 +28,7 @@ import turtlelab.drivers.exec.ShellCommand;
  *     repeats a client request that may have run into an election.
  */
 record LessonLineRunner(
-        LessonHost host,
-        LessonChecker checker,
-        Lesson lesson,
-        Consumer<String> output,
-        boolean isScript) {
+        LessonHost host, LessonChecker checker, Lesson lesson, Consumer<String> output, boolean isScript) {
     /** Enough for a very busy machine; a wait ends as soon as it can. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -87,9 +83,8 @@ record LessonLineRunner(
                     new MoveRecorder(lab.get()).record(run.args(), "");
                 }
                 print("$ " + typed(run) + " &");
-                print(
-                        "[%d] runs in the background; later commands show its output."
-                                .formatted(commands().start(run.args(), run.input())));
+                print("[%d] runs in the background; later commands show its output."
+                        .formatted(commands().start(run.args(), run.input())));
             }
             case LessonLine.HttpGet(var template, var filter) -> {
                 var url = names(template, progress).expand(template);
@@ -108,19 +103,16 @@ record LessonLineRunner(
                 print("(waiting for %s)".formatted(state));
                 var history = await(progress, it -> it.endsWith(state));
                 if (!history.endsWith(state)) {
-                    return Optional.of(
-                            "this condition was not met within a minute: %s. %s"
-                                    .formatted(state, history.describe(state)));
+                    return Optional.of("this condition was not met within a minute: %s. %s"
+                            .formatted(state, history.describe(state)));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private Optional<String> apply(LessonLine.Operation operation)
-            throws InterruptedException, IOException {
-        var lab =
-                host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+    private Optional<String> apply(LessonLine.Operation operation) throws InterruptedException, IOException {
+        var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
         var operator = new LabOperator(lab);
         if (operation.kind() != LabOperation.REPLAY_ORDERS) {
             print("(%s %s)".formatted(operation.kind(), operation.subject()));
@@ -149,13 +141,12 @@ record LessonLineRunner(
         result.output().lines().forEach(this::print);
         return (result.exit() != 0) == run.fails()
                 ? Optional.empty()
-                : Optional.of(
-                        "`%s` should %s, but exited with %d: %s"
-                                .formatted(
-                                        typed(run),
-                                        run.fails() ? "fail" : "succeed",
-                                        result.exit(),
-                                        result.output().strip()));
+                : Optional.of("`%s` should %s, but exited with %d: %s"
+                        .formatted(
+                                typed(run),
+                                run.fails() ? "fail" : "succeed",
+                                result.exit(),
+                                result.output().strip()));
     }
 
     private void print(String line) {
@@ -167,9 +158,8 @@ record LessonLineRunner(
     }
 
     private static String typed(LessonLine.Run run) {
-        var command =
-                (LessonCommandPolicy.CLIENTS.contains(run.command()) ? "" : "labctl ")
-                        + ShellCommand.of(run.args()).commandLine();
+        var command = (LessonCommandPolicy.CLIENTS.contains(run.command()) ? "" : "labctl ")
+                + ShellCommand.of(run.args()).commandLine();
         if (run.input().length() > MAX_SHOWN_INPUT) {
             return "%s  # reads %d bytes".formatted(command, run.input().length());
         }
@@ -178,32 +168,25 @@ record LessonLineRunner(
                 : "printf '%s' | %s".formatted(run.input().replace("\n", "\\n"), command);
     }
 
-    private LessonLine.Run expand(LessonLine.Run run, LessonProgress progress)
-            throws InterruptedException {
+    private LessonLine.Run expand(LessonLine.Run run, LessonProgress progress) throws InterruptedException {
         var names = names(String.join(" ", run.args()) + run.input(), progress);
         return new LessonLine.Run(
-                run.args().stream().map(names::expand).toList(),
-                run.fails(),
-                names.expand(run.input()));
+                run.args().stream().map(names::expand).toList(), run.fails(), names.expand(run.input()));
     }
 
-    private LessonPlaceholders names(String text, LessonProgress progress)
-            throws InterruptedException {
-        var names =
-                text.contains("{")
-                        ? await(progress, it -> it.placeholders().canExpand(text)).placeholders()
-                        : new LessonPlaceholders(ObservedLab.NOTHING, Map.of());
+    private LessonPlaceholders names(String text, LessonProgress progress) throws InterruptedException {
+        var names = text.contains("{")
+                ? await(progress, it -> it.placeholders().canExpand(text)).placeholders()
+                : new LessonPlaceholders(ObservedLab.NOTHING, Map.of());
         if (!names.canExpand(text)) {
             throw new RefusedLineException(
-                    "a placeholder has no value yet: run the commands before `%s`"
-                            .formatted(names.expand(text)));
+                    "a placeholder has no value yet: run the commands before `%s`".formatted(names.expand(text)));
         }
         return names;
     }
 
     /** Returns the history once it is as wanted, or at the deadline. */
-    StepHistory await(LessonProgress progress, Predicate<StepHistory> wanted)
-            throws InterruptedException {
+    StepHistory await(LessonProgress progress, Predicate<StepHistory> wanted) throws InterruptedException {
         var deadline = Deadline.in(isScript ? TIMEOUT : RETRY_PAUSE, host.time());
         var timeline = checker.timeline(lesson, progress);
         while (!wanted.test(timeline) && !deadline.isOver()) {

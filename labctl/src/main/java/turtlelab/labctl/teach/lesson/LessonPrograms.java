@@ -24,14 +24,12 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     public Optional<String> obstacle() {
         if (target.onMachines() && !suitsMachines()) {
             return Optional.of(
-                    "it needs local processes: leave out --driver, and add --seat 1 to keep the"
-                            + " machines");
+                    "it needs local processes: leave out --driver, and add --seat 1 to keep the" + " machines");
         }
         if (target.engine() == Engine.ETCD
                 && !lesson.isIncident()
                 && locator.onPath("etcd").isEmpty()) {
-            return Optional.of(
-                    "there is no etcd on the PATH: pass --engine etcd@3.5, or --engine turtled");
+            return Optional.of("there is no etcd on the PATH: pass --engine etcd@3.5, or --engine turtled");
         }
         return lesson.needs().stream()
                 .sorted()
@@ -47,9 +45,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             return obstacle;
         }
         int count = machines.map(it -> it.lab().nodes().size()).orElse(0);
-        var advice =
-                "it needs %d machines, and there are %d: create them with `TURTLES=%d vagrant up`,"
-                        + " or leave out --driver";
+        var advice = "it needs %d machines, and there are %d: create them with `TURTLES=%d vagrant up`,"
+                + " or leave out --driver";
         return lesson.setups()
                 .map(LessonSetup::size)
                 .filter(it -> it != count)
@@ -81,12 +78,10 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 && !lesson.needs().contains(LessonRequirement.LOCAL)
                 && !lesson.uses("time")
                 && lesson.setups()
-                        .allMatch(
-                                it ->
-                                        it.size() > 0
-                                                && it.serve().isEmpty()
-                                                && !it.needsEtcd()
-                                                && it.ruleOff().isEmpty());
+                        .allMatch(it -> it.size() > 0
+                                && it.serve().isEmpty()
+                                && !it.needsEtcd()
+                                && it.ruleOff().isEmpty());
     }
 
     private boolean isMet(LessonRequirement need) {
@@ -95,8 +90,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             case LOCAL -> true;
             case RESTORE, REVISION_BUMP -> !runsEtcd() || realEtcdutl().isPresent();
             case KUBERNETES ->
-                    Stream.of("kube-apiserver", "kubectl")
-                            .allMatch(it -> locator.onPath(it).isPresent());
+                Stream.of("kube-apiserver", "kubectl")
+                        .allMatch(it -> locator.onPath(it).isPresent());
             case ETCD_UPGRADE -> !upgrade().isEmpty();
         };
     }
@@ -106,13 +101,10 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             case TURTLED, LOCAL -> "it needs features that only turtled has: pass --engine turtled";
             case RESTORE -> "there is no etcdutl or etcdctl beside etcd: apt install etcd-client";
             case REVISION_BUMP ->
-                    "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or"
-                            + " --engine turtled";
-            case KUBERNETES ->
-                    "it needs kube-apiserver and kubectl: run `labctl tools install kubernetes`";
+                "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or" + " --engine turtled";
+            case KUBERNETES -> "it needs kube-apiserver and kubectl: run `labctl tools install kubernetes`";
             case ETCD_UPGRADE ->
-                    "it needs two consecutive minor versions of etcd: run `labctl tools install"
-                            + " etcd@3.4 etcd@3.5`";
+                "it needs two consecutive minor versions of etcd: run `labctl tools install" + " etcd@3.4 etcd@3.5`";
         };
     }
 
@@ -128,20 +120,17 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         var named = target.choice().binary().map(ToolVersion::parse);
         return named.map(it -> locator.find(it).stream())
                 .orElseGet(() -> locator.allOnPath("etcd"))
-                .filter(
-                        it ->
-                                !lesson.needs().contains(LessonRequirement.REVISION_BUMP)
-                                        || ProgramLocator.restoreToolBeside(it)
-                                                .filter(tool -> tool.endsWith("etcdutl"))
-                                                .isPresent())
+                .filter(it -> !lesson.needs().contains(LessonRequirement.REVISION_BUMP)
+                        || ProgramLocator.restoreToolBeside(it)
+                                .filter(tool -> tool.endsWith("etcdutl"))
+                                .isPresent())
                 .findFirst();
     }
 
     /** The fix if its nodes run an etcd that is not installed; a start would offer the download. */
     public Optional<String> findMissingEtcd() {
-        return Optional.of(
-                        "there is no such etcd: run `labctl tools install %s`"
-                                .formatted(target.choice().binary().orElse("etcd@3.5")))
+        return Optional.of("there is no such etcd: run `labctl tools install %s`"
+                        .formatted(target.choice().binary().orElse("etcd@3.5")))
                 .filter(_ -> runsEtcd() && etcd().isEmpty());
     }
 
@@ -149,9 +138,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     public List<Path> realPrograms() {
         var all = new ArrayList<Path>();
         if (lesson.setups().anyMatch(it -> target.engineOf(it) == Engine.ETCD)) {
-            for (var etcd :
-                    Stream.concat(etcd().stream(), newerEtcd().map(EtcdBinary::path).stream())
-                            .toList()) {
+            for (var etcd : Stream.concat(etcd().stream(), newerEtcd().map(EtcdBinary::path).stream())
+                    .toList()) {
                 Stream.of("etcd", "etcdctl", "etcdutl")
                         .map(etcd::resolveSibling)
                         .filter(it -> Files.isExecutable(it) && !ProgramLocator.isBundled(it))
@@ -173,11 +161,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         }
         var all = locator.allOnPath("etcd").map(locator::inspect).toList();
         return all.stream()
-                .flatMap(
-                        old ->
-                                all.stream()
-                                        .filter(it -> it.minor() == old.minor() + 1)
-                                        .map(it -> List.of(old, it)))
+                .flatMap(old ->
+                        all.stream().filter(it -> it.minor() == old.minor() + 1).map(it -> List.of(old, it)))
                 .findFirst()
                 .orElse(List.of());
     }
@@ -188,12 +173,11 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
 
     /** etcd's own client; empty if only ours is installed. */
     Optional<Path> realEtcdctl() {
-        var own =
-                target.choice()
-                        .binary()
-                        .flatMap(_ -> etcd())
-                        .map(it -> it.resolveSibling("etcdctl"))
-                        .filter(Files::isExecutable);
+        var own = target.choice()
+                .binary()
+                .flatMap(_ -> etcd())
+                .map(it -> it.resolveSibling("etcdctl"))
+                .filter(Files::isExecutable);
         return own.isPresent()
                 ? own
                 : locator.allOnPath("etcdctl")
@@ -212,14 +196,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         values.put("engine", target.choice().toString());
         values.put("etcdutl", etcdutlAsTyped());
         newerEtcd()
-                .ifPresent(
-                        it ->
-                                values.putAll(
-                                        Map.of(
-                                                "newer-etcd",
-                                                it.path().toString(),
-                                                "newer-version",
-                                                "3." + it.minor())));
+                .ifPresent(it ->
+                        values.putAll(Map.of("newer-etcd", it.path().toString(), "newer-version", "3." + it.minor())));
         return values;
     }
 
@@ -227,15 +205,9 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     private String etcdutlAsTyped() {
         var first = locator.onPath("etcdutl");
         return realEtcdutl()
-                .map(
-                        it ->
-                                first.equals(Optional.of(it))
-                                        ? "etcdutl"
-                                        : ShellCommand.of(it.toString()).commandLine())
-                .orElseGet(
-                        () ->
-                                first.filter(ProgramLocator::isBundled).isPresent()
-                                        ? "etcdutl"
-                                        : "labctl etcdutl");
+                .map(it -> first.equals(Optional.of(it))
+                        ? "etcdutl"
+                        : ShellCommand.of(it.toString()).commandLine())
+                .orElseGet(() -> first.filter(ProgramLocator::isBundled).isPresent() ? "etcdutl" : "labctl etcdutl");
     }
 }

@@ -52,7 +52,8 @@ record LessonServices(LabFolder folder) {
     /** The addresses at which they listen. */
     List<String> addresses() {
         return COMMANDS.stream()
-                .flatMap(it -> log(home(it)).lines().filter(ADDRESS.asMatchPredicate()).limit(1))
+                .flatMap(it ->
+                        log(home(it)).lines().filter(ADDRESS.asMatchPredicate()).limit(1))
                 .map(it -> it.replaceAll(".*//|/.*", ""))
                 .toList();
     }

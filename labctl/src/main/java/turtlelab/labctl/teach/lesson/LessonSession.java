@@ -61,11 +61,9 @@ public record LessonSession(
     public Optional<LessonStep.LiveQuestion> question() {
         return step().question()
                 .filter(_ -> !isRecorded)
-                .map(
-                        it ->
-                                new LessonStep.LiveQuestion(
-                                        placeholders.expand(it.ask()),
-                                        it.choices().stream().map(placeholders::expand).toList()));
+                .map(it -> new LessonStep.LiveQuestion(
+                        placeholders.expand(it.ask()),
+                        it.choices().stream().map(placeholders::expand).toList()));
     }
 
     /** Whether the learner did something that only a retry undoes. */
@@ -84,15 +82,12 @@ public record LessonSession(
     /** Its question; the right answer is in it only once the step is met. */
     public Optional<LabEvent.Prediction> prediction() {
         return step().predict()
-                .map(
-                        it ->
-                                new LabEvent.Prediction(
-                                        placeholders.expand(it.ask()),
-                                        it.answers(),
-                                        Optional.of(progress.here().chosen()).filter(n -> n > 0),
-                                        Optional.of(it.right()).filter(_ -> progress.met()),
-                                        Optional.of(placeholders.expand(it.because()))
-                                                .filter(_ -> progress.met())));
+                .map(it -> new LabEvent.Prediction(
+                        placeholders.expand(it.ask()),
+                        it.answers(),
+                        Optional.of(progress.here().chosen()).filter(n -> n > 0),
+                        Optional.of(it.right()).filter(_ -> progress.met()),
+                        Optional.of(placeholders.expand(it.because())).filter(_ -> progress.met())));
     }
 
     LessonSession with(LessonProgress other) {

@@ -55,9 +55,7 @@ public final class LessonSource implements LabEventSource {
         var progress = session.progress();
         var notice = store.notice();
         var unmet = session.unmet().stream().findFirst();
-        var why =
-                Optional.of(session.placeholders().expand(lesson.why()))
-                        .filter(_ -> progress.isFinished());
+        var why = Optional.of(session.placeholders().expand(lesson.why())).filter(_ -> progress.isFinished());
         // Until then, the text's commands have placeholders for their addresses.
         var text = progress.hasBegun() ? session.text() : "Setting up this step …";
         var texts = new ArrayList<>(List.of(lesson.goal(), text));
@@ -67,13 +65,11 @@ public final class LessonSource implements LabEventSource {
         Stream.of(unmet, why, notice, controls.question())
                 .flatMap(Optional::stream)
                 .forEach(texts::add);
-        session.prediction()
-                .ifPresent(
-                        it -> {
-                            texts.add(it.ask());
-                            texts.addAll(it.answers());
-                            it.because().ifPresent(texts::add);
-                        });
+        session.prediction().ifPresent(it -> {
+            texts.add(it.ask());
+            texts.addAll(it.answers());
+            it.because().ifPresent(texts::add);
+        });
         return new LabEvent.Lesson(
                 lesson.name(),
                 lesson.title(),
@@ -93,15 +89,13 @@ public final class LessonSource implements LabEventSource {
     private LabEvent.StepControls controls(LessonSession session) {
         var question = session.question();
         var progress = session.progress();
-        boolean wasChecked =
-                progress.failedInARow() > 0 || progress.here().told() || session.isLabMissing();
-        var guide =
-                new LabEvent.StepGuide(
-                        StepTools.of(session.lesson(), progress.step()),
-                        checker.forecastDeadEnds(session),
-                        wasChecked,
-                        session.isDeadEnd(),
-                        session.result());
+        boolean wasChecked = progress.failedInARow() > 0 || progress.here().told() || session.isLabMissing();
+        var guide = new LabEvent.StepGuide(
+                StepTools.of(session.lesson(), progress.step()),
+                checker.forecastDeadEnds(session),
+                wasChecked,
+                session.isDeadEnd(),
+                session.result());
         return new LabEvent.StepControls(
                 session.progress().began(),
                 progress.hasBegun() ? session.commands() : List.of(),

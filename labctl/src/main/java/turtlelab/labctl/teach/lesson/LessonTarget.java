@@ -16,8 +16,6 @@ public record LessonTarget(EngineChoice choice, boolean onMachines) {
     }
 
     Engine engineOf(LessonSetup setup) {
-        return setup.engine().isEmpty()
-                ? engine()
-                : setup.needsEtcd() ? Engine.ETCD : Engine.TURTLED;
+        return setup.engine().isEmpty() ? engine() : setup.needsEtcd() ? Engine.ETCD : Engine.TURTLED;
     }
 }

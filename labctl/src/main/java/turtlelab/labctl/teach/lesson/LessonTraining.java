@@ -15,9 +15,8 @@ public final class LessonTraining {
     public static void begin(LiveLab lab, ProgramLocator programs) throws InterruptedException {
         var source = BuiltInLessons.of(programs).sources().getFirst();
         var lesson = source.parse();
-        var progress =
-                LessonProgress.begin(
-                        lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
+        var progress = LessonProgress.begin(
+                lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
         var store = new ProgressStore(lab.folder());
         store.begin(source, Optional.empty(), store.target(), progress);
         lab.folder().save(LessonChecker.OWNER_KEY, lesson.name());

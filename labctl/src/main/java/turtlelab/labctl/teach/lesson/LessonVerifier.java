@@ -19,9 +19,7 @@ import turtlelab.common.base.Json;
  * @param stage receives short progress messages
  */
 public record LessonVerifier(
-        Function<List<String>, LessonHost.CommandResult> labctl,
-        Consumer<String> output,
-        Consumer<String> stage) {
+        Function<List<String>, LessonHost.CommandResult> labctl, Consumer<String> output, Consumer<String> stage) {
     private static final int GREEN = 0;
     private static final int RED = 7;
 
@@ -45,8 +43,7 @@ public record LessonVerifier(
             solveSteps(lesson);
             expect("it cannot be reset", "reset", List.of());
             var _ = isRed("after a reset the first step");
-            if (lesson.steps().stream()
-                    .anyMatch(it -> has(it, Variant.WRONG) || has(it, Variant.ALTERNATIVE))) {
+            if (lesson.steps().stream().anyMatch(it -> has(it, Variant.WRONG) || has(it, Variant.ALTERNATIVE))) {
                 for (int number = 1; number <= lesson.steps().size(); number++) {
                     advanceTo(number);
                     tryVariants(lesson, number);
@@ -88,10 +85,9 @@ public record LessonVerifier(
                 throw new DefectException("'%s' accepts its wrong attempt".formatted(step.name()));
             }
             var feedback = Json.read(result.output());
-            stage.accept(
-                    step.name()
-                            + " rejects its wrong attempt: "
-                            + feedback.at("/unmet/0").asText());
+            stage.accept(step.name()
+                    + " rejects its wrong attempt: "
+                    + feedback.at("/unmet/0").asText());
             // In a challenge any move may spoil the goal.
             if (feedback.path("deadEnd").asBoolean()
                     || lesson.startOf(number).ruleOff().isPresent()) {
@@ -117,10 +113,7 @@ public record LessonVerifier(
     }
 
     private void run(String name, Variant variant) throws DefectException {
-        expect(
-                "'%s' of '%s' fails".formatted(variant, name),
-                "solve",
-                List.of("--strict", "--variant=" + variant));
+        expect("'%s' of '%s' fails".formatted(variant, name), "solve", List.of("--strict", "--variant=" + variant));
     }
 
     private LessonHost.CommandResult check() {
@@ -134,7 +127,8 @@ public record LessonVerifier(
         if (!effect.isEmpty() && !effect.startsWith(MoveRepeater.STOPPED) && result.exit() == RED) {
             throw new DefectException("the rule does not stop the solution: " + effect);
         }
-        if (result.exit() == GREEN && Json.read(result.output()).path("recorded").asBoolean()) {
+        if (result.exit() == GREEN
+                && Json.read(result.output()).path("recorded").asBoolean()) {
             return false;
         }
         if (result.exit() != RED) {
@@ -143,17 +137,15 @@ public record LessonVerifier(
                             ? what + " is green before anything was done"
                             : what + " cannot be checked:\n" + result.output());
         }
-        if (result.output().contains(LessonChecker.GONE)
-                || result.output().contains(LessonChecker.NOT_READY)) {
+        if (result.output().contains(LessonChecker.GONE) || result.output().contains(LessonChecker.NOT_READY)) {
             throw new DefectException(what + " has no lab");
         }
         return true;
     }
 
     private void expect(String error, String subcommand, List<String> more) throws DefectException {
-        var result =
-                labctl.apply(
-                        Stream.concat(Stream.of("lesson", subcommand), more.stream()).toList());
+        var result = labctl.apply(
+                Stream.concat(Stream.of("lesson", subcommand), more.stream()).toList());
         if (!subcommand.matches("check|reset|retry")) {
             result.output().lines().forEach(output);
         }

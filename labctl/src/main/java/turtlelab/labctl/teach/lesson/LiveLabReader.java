@@ -43,18 +43,15 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
     static boolean isOwn(ServedRequest request) {
-        return request.content().contains(":" + MARKER)
-                || request.content().startsWith("key:\"" + LATENCY_KEY + "\"");
+        return request.content().contains(":" + MARKER) || request.content().startsWith("key:\"" + LATENCY_KEY + "\"");
     }
 
     /** The node whose data count: the leader, or else the first that responds. */
     Optional<NodeReport> source() {
         return status.leader()
-                .or(
-                        () ->
-                                status.reports().stream()
-                                        .filter(it -> it.status().isPresent())
-                                        .findFirst());
+                .or(() -> status.reports().stream()
+                        .filter(it -> it.status().isPresent())
+                        .findFirst());
     }
 
     @Override
@@ -82,11 +79,9 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
 
     @Override
     public Optional<RemoteKeySpace.Items> read(RangeQuery query) {
-        return source().flatMap(
-                        source ->
-                                lab.client(source.node())
-                                        .call(it -> it.keys().read(mark(query)))
-                                        .toOptional());
+        return source().flatMap(source -> lab.client(source.node())
+                .call(it -> it.keys().read(mark(query)))
+                .toOptional());
     }
 
     private static RangeQuery mark(RangeQuery query) {
@@ -96,12 +91,10 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
     @Override
     public String tryAccess(String node, String access) {
         var words = access.split(" ", -1);
-        var operation =
-                words[1].equals("read")
-                        ? new RemoteTxn().read(mark(RangeQuery.of(words[2])))
-                        : new RemoteTxn().put(words[2], "", MARKER);
-        var credentials =
-                ClientCredentials.of(lab.tls(CertSubject.CLIENT_NO_CN), Login.parse(words[0]));
+        var operation = words[1].equals("read")
+                ? new RemoteTxn().read(mark(RangeQuery.of(words[2])))
+                : new RemoteTxn().put(words[2], "", MARKER);
+        var credentials = ClientCredentials.of(lab.tls(CertSubject.CLIENT_NO_CN), Login.parse(words[0]));
         try {
             new GatewayCluster(client(node).config().with(credentials).withTimeout(LOGIN_TIMEOUT))
                     .keys()
@@ -168,17 +161,12 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
     @Override
     public Optional<JsonNode> readV2(String directory) {
         return source().map(
-                        it ->
-                                lab.client(it.node())
-                                        .v2(directory)
-                                        .toOptional()
-                                        .orElseGet(MissingNode::getInstance));
+                        it -> lab.client(it.node()).v2(directory).toOptional().orElseGet(MissingNode::getInstance));
     }
 
     @Override
     public Optional<Long> lastOrderMillis() {
-        return new OrderLog(shopDir())
-                .orders().reversed().stream().findFirst().map(ShopOrder::millis);
+        return new OrderLog(shopDir()).orders().reversed().stream().findFirst().map(ShopOrder::millis);
     }
 
     @Override
@@ -194,9 +182,8 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
         if (cached.isEmpty() || stored.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                cached.get().revision() > stored.get().revision()
-                        || !cached.get().price().equals(stored.get().value()));
+        return Optional.of(cached.get().revision() > stored.get().revision()
+                || !cached.get().price().equals(stored.get().value()));
     }
 
     private Optional<ShopStore> shop() {

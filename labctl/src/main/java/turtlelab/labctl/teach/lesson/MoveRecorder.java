@@ -17,12 +17,10 @@ record MoveRecorder(LiveLab lab) {
         var time = new TimeController(lab);
         if (NODE_COMMANDS.contains(args.getFirst())) {
             time.recordMove(Move.Kind.COMMAND, args);
-        } else if (args.getFirst().matches("ctl|etcdctl")
-                && args.stream().anyMatch(it -> it.matches("get|put|del"))) {
+        } else if (args.getFirst().matches("ctl|etcdctl") && args.stream().anyMatch(it -> it.matches("get|put|del"))) {
             var words = new ArrayList<>(args);
             words.set(0, "ctl");
-            if (!defaultEndpoints.isEmpty()
-                    && args.stream().noneMatch(it -> it.startsWith("--endpoints"))) {
+            if (!defaultEndpoints.isEmpty() && args.stream().noneMatch(it -> it.startsWith("--endpoints"))) {
                 words.add(1, "--endpoints=" + defaultEndpoints);
             }
             time.recordMove(Move.Kind.REQUEST, words);

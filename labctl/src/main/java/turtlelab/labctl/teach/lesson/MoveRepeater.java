@@ -35,8 +35,7 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
         int count = moves.size() - 1; // the last one only carries the final state
         for (int i = 0; i < count; i++) {
             var move = moves.get(i);
-            var place =
-                    "move %d of %d, %s".formatted(i + 1, count, Printable.line(move.describe()));
+            var place = "move %d of %d, %s".formatted(i + 1, count, Printable.line(move.describe()));
             runner.host().showProgress("Repeating " + place);
             var problem = make(move, time);
             if (problem.isPresent()) {
@@ -50,11 +49,9 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
         return "None of your %d moves depended on the rule.".formatted(Math.max(0, count));
     }
 
-    private static Optional<String> compare(
-            Map<String, NodeSummary> now, Map<String, NodeSummary> then) {
+    private static Optional<String> compare(Map<String, NodeSummary> now, Map<String, NodeSummary> then) {
         for (var node : now.entrySet()) {
-            var clauses =
-                    node.getValue().compareWith(then.getOrDefault(node.getKey(), node.getValue()));
+            var clauses = node.getValue().compareWith(then.getOrDefault(node.getKey(), node.getValue()));
             if (!clauses.isEmpty()) {
                 return Optional.of(node.getKey() + " " + String.join(" and ", clauses));
             }
@@ -68,11 +65,11 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
                 case DELIVER, DROP -> {
                     return moveMessage(move, time);
                 }
-                case TIMEOUT -> time.expireTimers(List.of(lab.lab().node(move.words().getFirst())));
+                case TIMEOUT ->
+                    time.expireTimers(List.of(lab.lab().node(move.words().getFirst())));
                 case NEXT -> time.next();
                 // It may have failed for the learner too; only the state tells.
-                case COMMAND ->
-                        runner.execute(new LessonLine.Run(move.words(), false, ""), progress);
+                case COMMAND -> runner.execute(new LessonLine.Run(move.words(), false, ""), progress);
                 case REQUEST -> {
                     return request(move, time);
                 }
@@ -84,8 +81,7 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
         }
     }
 
-    private Optional<String> moveMessage(Move move, TimeController time)
-            throws InterruptedException {
+    private Optional<String> moveMessage(Move move, TimeController time) throws InterruptedException {
         var deadline = Deadline.in(TIMEOUT, lab.time());
         var message = move.find(time.held());
         while (message.isEmpty() && !deadline.isOver()) {
@@ -93,15 +89,12 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
             message = move.find(time.held());
         }
         if (message.isEmpty()) {
-            return move.kind() == Move.Kind.DROP
-                    ? Optional.empty()
-                    : Optional.of("no such message was sent");
+            return move.kind() == Move.Kind.DROP ? Optional.empty() : Optional.of("no such message was sent");
         }
         var selector = MessageSelector.of(message.map(MessageEvent::number));
-        var _ =
-                move.kind() == Move.Kind.DROP
-                        ? time.drop(selector, MessageSelector.Scope.OLDEST)
-                        : time.deliver(selector, MessageSelector.Scope.OLDEST);
+        var _ = move.kind() == Move.Kind.DROP
+                ? time.drop(selector, MessageSelector.Scope.OLDEST)
+                : time.deliver(selector, MessageSelector.Scope.OLDEST);
         return Optional.empty();
     }
 
@@ -110,10 +103,7 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
         var clients = new BackgroundClients(runner.checker().store());
         var earlier = clients.listPids(); // they may exit meanwhile
         var before = List.of(time.held(), time.summarize());
-        var problem =
-                runner.execute(
-                        new LessonLine.Background(new LessonLine.Run(move.words(), false, "")),
-                        progress);
+        var problem = runner.execute(new LessonLine.Background(new LessonLine.Run(move.words(), false, "")), progress);
         var deadline = Deadline.in(CLIENT_TIMEOUT, lab.time());
         while (problem.isEmpty()
                 && !earlier.containsAll(clients.listPids())

@@ -28,13 +28,7 @@ record NodeLogReader(Path cursors) {
     private static final int MAX_REQUESTS = 100;
 
     private static final Set<String> MONITORING =
-            Set.of(
-                    "Status",
-                    "MemberList",
-                    "Alarm",
-                    "Authenticate",
-                    "LeaseLeases",
-                    "LeaseTimeToLive");
+            Set.of("Status", "MemberList", "Alarm", "Authenticate", "LeaseLeases", "LeaseTimeToLive");
 
     /** The new lines of each node. */
     record NewLines(Map<String, List<String>> byNode) {
@@ -43,45 +37,25 @@ record NodeLogReader(Path cursors) {
         /** The latest requests of clients, in the order of their arrival. */
         List<ServedRequest> requests() {
             var all = new ArrayList<Map.Entry<String, ServedRequest>>();
-            byNode.forEach(
-                    (node, lines) ->
-                            lines.stream()
-                                    .filter(it -> it.contains("request stats") && it.contains("{"))
-                                    .map(it -> Json.read(it.substring(it.indexOf('{'))))
-                                    .filter(it -> it.has("response type"))
-                                    .forEach(
-                                            it ->
-                                                    all.add(
-                                                            Map.entry(
-                                                                    it.path("start time").asText(),
-                                                                    request(node, it)))));
-            var requests =
-                    all.stream()
-                            .sorted(Map.Entry.comparingByKey())
-                            .map(Map.Entry::getValue)
-                            .filter(
-                                    it ->
-                                            !MONITORING.contains(it.method())
-                                                    && !LiveLabReader.isOwn(it))
-                            .toList();
+            byNode.forEach((node, lines) -> lines.stream()
+                    .filter(it -> it.contains("request stats") && it.contains("{"))
+                    .map(it -> Json.read(it.substring(it.indexOf('{'))))
+                    .filter(it -> it.has("response type"))
+                    .forEach(it -> all.add(Map.entry(it.path("start time").asText(), request(node, it)))));
+            var requests = all.stream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .map(Map.Entry::getValue)
+                    .filter(it -> !MONITORING.contains(it.method()) && !LiveLabReader.isOwn(it))
+                    .toList();
             return requests.subList(Math.max(0, requests.size() - MAX_REQUESTS), requests.size());
         }
 
         /** A fact for each node that has logged one of these texts. */
         Map<String, String> facts(List<String> texts) {
             var facts = new HashMap<String, String>();
-            byNode.forEach(
-                    (node, lines) ->
-                            texts.stream()
-                                    .filter(
-                                            text ->
-                                                    lines.stream()
-                                                            .anyMatch(it -> it.contains(text)))
-                                    .forEach(
-                                            text ->
-                                                    facts.put(
-                                                            LabFact.LOGGED.key(node, text),
-                                                            "yes")));
+            byNode.forEach((node, lines) -> texts.stream()
+                    .filter(text -> lines.stream().anyMatch(it -> it.contains(text)))
+                    .forEach(text -> facts.put(LabFact.LOGGED.key(node, text), "yes")));
             return facts;
         }
     }
@@ -106,7 +80,9 @@ record NodeLogReader(Path cursors) {
             lines.put(name, new LogCursor(before.path(name).asInt()).newLines(tail));
             after.put(
                     name,
-                    tail.isEmpty() ? before.path(name).asInt() : LogCursor.after(tail).hash());
+                    tail.isEmpty()
+                            ? before.path(name).asInt()
+                            : LogCursor.after(tail).hash());
         }
         AtomicFile.writePrivately(cursors, Json.write(after));
         return new NewLines(lines);

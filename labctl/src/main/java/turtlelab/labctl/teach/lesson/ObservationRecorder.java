@@ -39,28 +39,18 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
     /** Records the pending requests, before a command changes the state. */
     void flush() throws InterruptedException {
         if (lesson.gradesRequests()) {
-            var _ =
-                    withNewLines(
-                            lines ->
-                                    lines.requests().isEmpty() && logged(lines).isEmpty()
-                                            ? ObservedLab.NOTHING
-                                            : record(lines, false));
+            var _ = withNewLines(lines ->
+                    lines.requests().isEmpty() && logged(lines).isEmpty() ? ObservedLab.NOTHING : record(lines, false));
         }
     }
 
-    private ObservedLab record(NodeLogReader.NewLines lines, boolean measures)
-            throws InterruptedException {
+    private ObservedLab record(NodeLogReader.NewLines lines, boolean measures) throws InterruptedException {
         long at = FaultStore.now();
         var live = lab.get();
-        var state =
-                live.isEmpty()
-                        ? ObservedLab.NOTHING
-                        : new LabObserver(live.get(), lesson, store.scratch()).observe(measures);
-        lines.requests()
-                .forEach(
-                        it ->
-                                store.history()
-                                        .add(LessonObservation.of(at, it, state.unmeasured())));
+        var state = live.isEmpty()
+                ? ObservedLab.NOTHING
+                : new LabObserver(live.get(), lesson, store.scratch()).observe(measures);
+        lines.requests().forEach(it -> store.history().add(LessonObservation.of(at, it, state.unmeasured())));
         var logged = logged(lines);
         if (!logged.isEmpty()) {
             store.history().add(LessonObservation.of(at, state.unmeasured().with(logged)));
@@ -73,9 +63,7 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
     }
 
     private ObservedLab withNewLines(LogConsumer consumer) throws InterruptedException {
-        var live =
-                lab.get()
-                        .filter(_ -> lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED));
+        var live = lab.get().filter(_ -> lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED));
         if (live.isEmpty()) {
             return consumer.accept(NodeLogReader.NewLines.NONE);
         }

@@ -49,9 +49,7 @@ public final class ProgressStore {
     public Optional<LessonProgress> progress() {
         try {
             var text = read(PROGRESS);
-            return text.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(JSON.readValue(text.get(), LessonProgress.class));
+            return text.isEmpty() ? Optional.empty() : Optional.of(JSON.readValue(text.get(), LessonProgress.class));
         } catch (JsonProcessingException _) {
             return Optional.empty(); // `lesson start` writes it anew
         }
@@ -118,8 +116,7 @@ public final class ProgressStore {
     }
 
     /** Replaces the current lesson. */
-    void begin(
-            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, LessonProgress first) {
+    void begin(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, LessonProgress first) {
         clear();
         write("engine", target.choice().toString());
         write("machines", String.valueOf(target.onMachines()));
@@ -136,12 +133,7 @@ public final class ProgressStore {
 
     /** Clears the current lesson, but keeps the list of completed ones. */
     void clear() {
-        Stream.of(
-                        path.resolve(PROGRESS),
-                        history().file(),
-                        path.resolve(FAILING),
-                        logCursors(),
-                        scratch())
+        Stream.of(path.resolve(PROGRESS), history().file(), path.resolve(FAILING), logCursors(), scratch())
                 .forEach(FileTree::remove);
     }
 
@@ -159,9 +151,7 @@ public final class ProgressStore {
 
     private void store(LessonProgress progress) {
         write(PROGRESS, json(progress));
-        if (progress.isFinished()
-                && progress.skipped() == 0
-                && !finished().contains(progress.lesson())) {
+        if (progress.isFinished() && progress.skipped() == 0 && !finished().contains(progress.lesson())) {
             write("finished", read("finished").orElse("") + progress.lesson() + "\n");
         }
     }

@@ -16,29 +16,20 @@ import turtlelab.labctl.slowmotion.TimeController;
 /** A collector of the {@link LabFact}s about Raft and slow motion, for a lesson that needs them. */
 record RaftFactCollector(LiveLab lab, Lesson lesson) {
     private static final List<CheckKeyword> KEYWORDS =
-            List.of(
-                    CheckKeyword.TIME,
-                    CheckKeyword.ROLE,
-                    CheckKeyword.ENTRY,
-                    CheckKeyword.HELD,
-                    CheckKeyword.VIOLATED);
+            List.of(CheckKeyword.TIME, CheckKeyword.ROLE, CheckKeyword.ENTRY, CheckKeyword.HELD, CheckKeyword.VIOLATED);
 
     void addTo(Map<String, String> facts) throws InterruptedException {
         if (KEYWORDS.stream().noneMatch(lesson::checks) && !lesson.uses("time")) {
             return;
         }
         var time = new TimeController(lab);
-        facts.put(
-                LabFact.TIME.key(),
-                lab.faultDaemon().pace() == ClockSpeed.HAND ? "paused" : "running");
+        facts.put(LabFact.TIME.key(), lab.faultDaemon().pace() == ClockSpeed.HAND ? "paused" : "running");
         time.nodes().forEach((node, report) -> addNode(facts, node, report));
         if (lab.faultDaemon().isRunning()) {
             var kinds = new HashMap<String, Set<String>>();
             time.held()
-                    .forEach(
-                            it ->
-                                    kinds.computeIfAbsent(it.link().from(), _ -> new TreeSet<>())
-                                            .add(it.kind()));
+                    .forEach(it -> kinds.computeIfAbsent(it.link().from(), _ -> new TreeSet<>())
+                            .add(it.kind()));
             kinds.forEach((node, it) -> facts.put(LabFact.HELD.key(node), String.join(" ", it)));
         }
     }
@@ -50,13 +41,10 @@ record RaftFactCollector(LiveLab lab, Lesson lesson) {
         var keys = lesson.values(CheckKeyword.ENTRY);
         for (var entry : report.log().entries()) {
             if (lesson.checks(CheckKeyword.VIOLATED)) {
-                facts.put(
-                        LabFact.ENTRY.key(node, String.valueOf(entry.index())),
-                        entry.term() + " " + entry.key());
+                facts.put(LabFact.ENTRY.key(node, String.valueOf(entry.index())), entry.term() + " " + entry.key());
             }
             if (keys.contains(entry.key())) {
-                facts.put(
-                        LabFact.ENTRY_INDEX.key(node, entry.key()), String.valueOf(entry.index()));
+                facts.put(LabFact.ENTRY_INDEX.key(node, entry.key()), String.valueOf(entry.index()));
             }
         }
     }

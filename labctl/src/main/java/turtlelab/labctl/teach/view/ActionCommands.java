@@ -116,21 +116,13 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
 
     private String id(List<String> params) {
         return view.member(params.getFirst())
-                .orElseThrow(
-                        () ->
-                                LabException.invalid(
-                                        params.getFirst() + " is not a member of the cluster"))
+                .orElseThrow(() -> LabException.invalid(params.getFirst() + " is not a member of the cluster"))
                 .id();
     }
 
     private String leaderUrl() {
-        return endpoints.apply(
-                view.leader()
-                        .orElseThrow(
-                                () ->
-                                        LabException.invalid(
-                                                "the cluster has no leader: bring a majority"
-                                                        + " back")));
+        return endpoints.apply(view.leader()
+                .orElseThrow(() -> LabException.invalid("the cluster has no leader: bring a majority" + " back")));
     }
 
     private static List<String> line(String fixed, String... more) {

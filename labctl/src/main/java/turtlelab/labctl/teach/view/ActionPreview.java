@@ -19,8 +19,7 @@ import turtlelab.common.quorum.Voters;
 record ActionPreview(LabViewState view) {
     private static final Set<String> PARTITION_KINDS =
             Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
-    private static final String TRANSFER =
-            " catches up and becomes leader in a new term. Writes wait.";
+    private static final String TRANSFER = " catches up and becomes leader in a new term. Writes wait.";
     private static final String RESET =
             "The lesson begins again at step 1, with a new lab. The keys of this one are lost.";
     private static final String DEAD_END = "This ends the step: you would have to retry it. ";
@@ -36,12 +35,7 @@ record ActionPreview(LabViewState view) {
         var effect = ofCluster(action);
         return view.findWarning(verb)
                 .or(() -> view.findWarning(verb + " " + subject))
-                .map(
-                        _ ->
-                                new Prediction(
-                                        false,
-                                        (DEAD_END + effect.sentence()).strip(),
-                                        effect.without()))
+                .map(_ -> new Prediction(false, (DEAD_END + effect.sentence()).strip(), effect.without()))
                 .orElse(effect);
     }
 
@@ -65,16 +59,10 @@ record ActionPreview(LabViewState view) {
             case SLOW -> harmless(slowing(name));
             case LEAD -> harmless(name + (leads(name) ? " is already the leader." : TRANSFER));
             case HEAL, HEAL_ALL -> harmless("Lagging members catch up with the leader.");
-            case PUT, DELETE ->
-                    requesting("The write is committed once a majority has it on disk.", name);
-            case GET ->
-                    requesting("The read returns once a majority has confirmed the leader.", name);
+            case PUT, DELETE -> requesting("The write is committed once a majority has it on disk.", name);
+            case GET -> requesting("The read returns once a majority has confirmed the leader.", name);
             case LESSON_SOLVE -> harmless("The commands that solve this step are run for you.");
-            case LESSON_RETRY ->
-                    harmless(
-                            "Step "
-                                    + name
-                                    + " begins with a new lab, after the earlier solutions.");
+            case LESSON_RETRY -> harmless("Step " + name + " begins with a new lab, after the earlier solutions.");
             case LESSON_RESET -> new Prediction(false, RESET, List.of());
             default -> harmless("");
         };
@@ -83,8 +71,7 @@ record ActionPreview(LabViewState view) {
     /** `labctl add` adds a learner and then promotes it. */
     private Prediction adding() {
         var learner = QuorumGuard.addLearner(voters(), learners());
-        return fromDecision(
-                learner.allowed() ? QuorumGuard.promote(voters()) : learner, "", List.of());
+        return fromDecision(learner.allowed() ? QuorumGuard.promote(voters()) : learner, "", List.of());
     }
 
     private Prediction losing(String name) {
@@ -101,59 +88,49 @@ record ActionPreview(LabViewState view) {
         long inside = view.activeVoters().stream().filter(group::contains).count();
         long outside = view.activeVoters().size() - inside;
         int quorum = voters().quorum();
-        var without =
-                view.nodes().stream()
-                        .filter(it -> (group.contains(it) ? inside : outside) < quorum);
+        var without = view.nodes().stream().filter(it -> (group.contains(it) ? inside : outside) < quorum);
         return new Prediction(
                 Math.max(inside, outside) >= quorum,
-                "The two sides would have %d and %d active voters; quorum is %d."
-                        .formatted(inside, outside, quorum),
+                "The two sides would have %d and %d active voters; quorum is %d.".formatted(inside, outside, quorum),
                 without.toList());
     }
 
     private Prediction removing(String name) {
         if (!view.voters().contains(name)) {
-            return new Prediction(
-                    true, name + " is not a voter: the quorum is unchanged.", List.of(name));
+            return new Prediction(true, name + " is not a voter: the quorum is unchanged.", List.of(name));
         }
         var decision = QuorumGuard.remove(voters(), view.activeVoters().contains(name));
         return fromDecision(decision, election(name, decision), List.of(name));
     }
 
     private Prediction partitioning(String one, String other) {
-        int votes =
-                view.voters().stream()
-                        .filter(view::responds)
-                        .mapToInt(it -> reachableVoters(it, new LabEvent.Link(one, other)))
-                        .max()
-                        .orElse(0);
+        int votes = view.voters().stream()
+                .filter(view::responds)
+                .mapToInt(it -> reachableVoters(it, new LabEvent.Link(one, other)))
+                .max()
+                .orElse(0);
         int quorum = voters().quorum();
-        var sentence =
-                ("%s and %s would be partitioned. A candidate could get at most %d of the votes;"
-                                + " quorum is %d.")
-                        .formatted(one, other, votes, quorum);
+        var sentence = ("%s and %s would be partitioned. A candidate could get at most %d of the votes;"
+                        + " quorum is %d.")
+                .formatted(one, other, votes, quorum);
         var left =
-                view.leader()
-                        .filter(it -> it.equals(one) || it.equals(other))
-                        .map(it -> it.equals(one) ? other : one);
+                view.leader().filter(it -> it.equals(one) || it.equals(other)).map(it -> it.equals(one) ? other : one);
         return new Prediction(votes >= quorum, sentence, left.stream().toList());
     }
 
     /** The number of responding voters with a two-way link to this one, including itself. */
     private int reachableVoters(String from, LabEvent.Link more) {
-        var cuts =
-                Stream.concat(
-                                Stream.of(more),
-                                view.faults().stream()
-                                        .filter(it -> PARTITION_KINDS.contains(it.kind()))
-                                        .flatMap(it -> it.links().stream()))
-                        .toList();
-        return (int)
-                view.voters().stream()
-                        .filter(view::responds)
-                        .filter(to -> !cuts.contains(new LabEvent.Link(from, to)))
-                        .filter(to -> !cuts.contains(new LabEvent.Link(to, from)))
-                        .count();
+        var cuts = Stream.concat(
+                        Stream.of(more),
+                        view.faults().stream()
+                                .filter(it -> PARTITION_KINDS.contains(it.kind()))
+                                .flatMap(it -> it.links().stream()))
+                .toList();
+        return (int) view.voters().stream()
+                .filter(view::responds)
+                .filter(to -> !cuts.contains(new LabEvent.Link(from, to)))
+                .filter(to -> !cuts.contains(new LabEvent.Link(to, from)))
+                .count();
     }
 
     /** A node that is not a member may also be a new one, which joins when it starts. */
@@ -168,10 +145,10 @@ record ActionPreview(LabViewState view) {
         if (leads(name)) {
             return name + " is the leader: every write would wait for its slow links.";
         }
-        long others = view.activeVoters().stream().filter(it -> !it.equals(name)).count();
+        long others =
+                view.activeVoters().stream().filter(it -> !it.equals(name)).count();
         return others >= voters().quorum()
-                ? "The others are a majority without %s: only its own clients would wait."
-                        .formatted(name)
+                ? "The others are a majority without %s: only its own clients would wait.".formatted(name)
                 : "The majority needs %s: every write would wait for it.".formatted(name);
     }
 
@@ -189,14 +166,12 @@ record ActionPreview(LabViewState view) {
         return view.leader().filter(name::equals).isPresent();
     }
 
-    private static Prediction fromDecision(
-            QuorumVerdict decision, String more, List<String> without) {
-        var advice =
-                switch (decision) {
-                    case QuorumVerdict.Allowed(var _, var warning) ->
-                            warning.map(it -> " Warning: " + it + ".").orElse("");
-                    case QuorumVerdict.Refused(var _, var fix) -> " Instead: " + fix + ".";
-                };
+    private static Prediction fromDecision(QuorumVerdict decision, String more, List<String> without) {
+        var advice = switch (decision) {
+            case QuorumVerdict.Allowed(var _, var warning) ->
+                warning.map(it -> " Warning: " + it + ".").orElse("");
+            case QuorumVerdict.Refused(var _, var fix) -> " Instead: " + fix + ".";
+        };
         return new Prediction(decision.allowed(), decision.arithmetic() + more + advice, without);
     }
 
@@ -205,9 +180,11 @@ record ActionPreview(LabViewState view) {
     }
 
     private Voters voters() {
-        int unstarted =
-                (int) view.members().stream().filter(it -> !it.learner() && !it.started()).count();
-        return new Voters(view.voters().size() - unstarted, unstarted, view.activeVoters().size());
+        int unstarted = (int) view.members().stream()
+                .filter(it -> !it.learner() && !it.started())
+                .count();
+        return new Voters(
+                view.voters().size() - unstarted, unstarted, view.activeVoters().size());
     }
 
     private int learners() {

@@ -46,8 +46,7 @@ public final class LabActionExecutor implements ActionExecutor {
      *
      * @param endpoints maps a node's name to its client URL
      */
-    public LabActionExecutor(
-            EventJournal journal, Function<String, String> endpoints, CommandRunner runner) {
+    public LabActionExecutor(EventJournal journal, Function<String, String> endpoints, CommandRunner runner) {
         this.journal = journal;
         this.endpoints = endpoints;
         this.runner = runner;
@@ -62,28 +61,22 @@ public final class LabActionExecutor implements ActionExecutor {
     public Forecast preview(LabAction action) {
         var view = journal.view();
         try {
-            var command =
-                    ActionCommands.commandLine(new ActionCommands(view, endpoints).of(action));
+            var command = ActionCommands.commandLine(new ActionCommands(view, endpoints).of(action));
             var prediction = new ActionPreview(view).of(action);
-            return new Forecast(
-                    command, prediction.safe(), prediction.sentence(), prediction.without());
+            return new Forecast(command, prediction.safe(), prediction.sentence(), prediction.without());
         } catch (LabException e) {
             return new Forecast("", false, String.valueOf(e.getMessage()), List.of());
         }
     }
 
     @Override
-    public Outcome perform(LabAction action, Optional<String> confirmed)
-            throws InterruptedException {
+    public Outcome perform(LabAction action, Optional<String> confirmed) throws InterruptedException {
         if (!permits.tryAcquire()) {
-            return new Outcome(
-                    "", Status.FAILED, "too many commands are running: wait for them to finish");
+            return new Outcome("", Status.FAILED, "too many commands are running: wait for them to finish");
         }
         try {
             var args = new ActionCommands(journal.view(), endpoints).of(action);
-            boolean isUnqueued =
-                    UNQUEUED.contains(args.getFirst())
-                            || action.verb() == LabAction.Type.LESSON_RUN;
+            boolean isUnqueued = UNQUEUED.contains(args.getFirst()) || action.verb() == LabAction.Type.LESSON_RUN;
             return isUnqueued ? run(args) : runLocked(args, confirmed);
         } catch (LabException e) {
             return new Outcome("", Status.FAILED, String.valueOf(e.getMessage()));
@@ -92,8 +85,7 @@ public final class LabActionExecutor implements ActionExecutor {
         }
     }
 
-    private Outcome runLocked(List<String> args, Optional<String> confirmed)
-            throws InterruptedException {
+    private Outcome runLocked(List<String> args, Optional<String> confirmed) throws InterruptedException {
         if (!lock.tryLock(LOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             var why = "another command is still running: try again when it has finished";
             return new Outcome(ActionCommands.commandLine(args), Status.FAILED, why);
@@ -101,9 +93,9 @@ public final class LabActionExecutor implements ActionExecutor {
         try {
             var outcome = run(args);
             // The user confirmed one specific warning; a different one needs a new confirmation.
-            return outcome.ending() == Status.REFUSED
-                            && confirmed.equals(Optional.of(outcome.said()))
-                    ? run(Stream.concat(args.stream(), overrideFlag(args).stream()).toList())
+            return outcome.ending() == Status.REFUSED && confirmed.equals(Optional.of(outcome.said()))
+                    ? run(Stream.concat(args.stream(), overrideFlag(args).stream())
+                            .toList())
                     : outcome;
         } finally {
             lock.unlock();
@@ -112,8 +104,7 @@ public final class LabActionExecutor implements ActionExecutor {
 
     private Outcome run(List<String> args) {
         var result = runner.run(args);
-        return new Outcome(
-                ActionCommands.commandLine(args), status(args, result), message(args, result));
+        return new Outcome(ActionCommands.commandLine(args), status(args, result), message(args, result));
     }
 
     /** The command's output, unless it is empty or repeats what the lesson on the page shows. */
@@ -129,8 +120,7 @@ public final class LabActionExecutor implements ActionExecutor {
             case "lesson check", "lesson answer" -> "This step is not done yet.";
             case "lesson next" -> "This step is not done yet. To skip it, press Next again.";
             case "incident finish" -> args.contains("--give-up") ? "You have given up." : output;
-            default ->
-                    output.length() > MAX_OUTPUT ? output.substring(0, MAX_OUTPUT) + "…" : output;
+            default -> output.length() > MAX_OUTPUT ? output.substring(0, MAX_OUTPUT) + "…" : output;
         };
     }
 
@@ -143,7 +133,7 @@ public final class LabActionExecutor implements ActionExecutor {
         return switch (subcommand(args)) {
             case "fault add", "fault heal" -> Optional.of("--force");
             case "lesson start", "lesson next", "lesson reset", "lesson retry", "incident start" ->
-                    Optional.of("--replace");
+                Optional.of("--replace");
             default -> Optional.empty();
         };
     }
@@ -153,7 +143,8 @@ public final class LabActionExecutor implements ActionExecutor {
         if (result.exitCode() == 0) {
             return Status.DONE;
         }
-        boolean canBeForced = overrideFlag(args).filter(result.output()::contains).isPresent();
+        boolean canBeForced =
+                overrideFlag(args).filter(result.output()::contains).isPresent();
         return result.exitCode() == EXIT_REFUSED && canBeForced ? Status.REFUSED : Status.FAILED;
     }
 }

@@ -27,11 +27,10 @@ class GrpcLoadLoopTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.2.12.1", 0))
-                        .addService(new EveryThirdPutFails())
-                        .build()
-                        .start();
+        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.2.12.1", 0))
+                .addService(new EveryThirdPutFails())
+                .build()
+                .start();
     }
 
     @AfterEach

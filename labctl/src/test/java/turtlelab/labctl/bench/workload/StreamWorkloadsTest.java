@@ -38,13 +38,12 @@ class StreamWorkloadsTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.2.12.2", 0))
-                        .addService(new NotifyingKv())
-                        .addService(new Watch())
-                        .addService(new Lease())
-                        .build()
-                        .start();
+        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.2.12.2", 0))
+                .addService(new NotifyingKv())
+                .addService(new Watch())
+                .addService(new Lease())
+                .build()
+                .start();
     }
 
     @AfterEach
@@ -56,9 +55,7 @@ class StreamWorkloadsTest {
     void aFanOutCountsEveryDeliveredEvent() throws InterruptedException {
         var loadResult = new FanOutWorkload(50, 3).run(urls(), SHORT);
         assertThat(watches).hasSize(50);
-        assertThat(loadResult.perSecond())
-                .isPositive()
-                .isLessThanOrEqualTo(50.0 * puts.get() / 0.3);
+        assertThat(loadResult.perSecond()).isPositive().isLessThanOrEqualTo(50.0 * puts.get() / 0.3);
         assertThat(loadResult.p50Nanos()).isPositive();
         assertThat(loadResult.errors()).isZero();
     }
@@ -104,20 +101,19 @@ class StreamWorkloadsTest {
 
     private final class Lease extends LeaseImplBase {
         @Override
-        public void leaseGrant(
-                LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> response) {
+        public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> response) {
             response.onNext(LeaseGrantResponse.newBuilder().setID(7).build());
             response.onCompleted();
         }
 
         @Override
-        public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
-                StreamObserver<LeaseKeepAliveResponse> responses) {
+        public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(StreamObserver<LeaseKeepAliveResponse> responses) {
             return new Requests<>() {
                 @Override
                 public void onNext(LeaseKeepAliveRequest request) {
                     keepAlives.incrementAndGet();
-                    responses.onNext(LeaseKeepAliveResponse.newBuilder().setTTL(600).build());
+                    responses.onNext(
+                            LeaseKeepAliveResponse.newBuilder().setTTL(600).build());
                 }
             };
         }

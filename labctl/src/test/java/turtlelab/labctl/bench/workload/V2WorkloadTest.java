@@ -91,8 +91,7 @@ class V2WorkloadTest {
     /** Status 0 closes the connection. */
     private void respond(HttpExchange exchange) throws IOException {
         var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.US_ASCII);
-        boolean isSet =
-                exchange.getRequestMethod().equals("PUT") && body.startsWith("value=turtle");
+        boolean isSet = exchange.getRequestMethod().equals("PUT") && body.startsWith("value=turtle");
         (isSet ? sets : gets).incrementAndGet();
         if (status != 0) {
             exchange.sendResponseHeaders(status, 2);

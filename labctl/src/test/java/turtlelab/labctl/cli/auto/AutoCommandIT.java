@@ -23,15 +23,16 @@ import turtlelab.labctl.fixture.RecordingDriver;
 @NeedsEtcd
 class AutoCommandIT {
     private static final String URL = "http://127.2.61.1:2379";
-    @TempDir static Path folder;
+
+    @TempDir
+    static Path folder;
+
     private static ServerProcess etcd;
     private static RemoteKeySpace keys;
 
     @BeforeAll
     static void begin() throws Exception {
-        etcd =
-                ServerProcess.startEtcd(
-                        folder, "h1", "127.2.61.1", "--initial-cluster=h1=" + peer(1));
+        etcd = ServerProcess.startEtcd(folder, "h1", "127.2.61.1", "--initial-cluster=h1=" + peer(1));
         etcd.awaitHealthy(URL);
         keys = new RemoteKeySpace(new GatewayCluster(List.of(URL), Duration.ofSeconds(5)));
         keys.put(AutoClusterKeys.NOMINATED + "h1", peer(1), 0);
@@ -75,8 +76,7 @@ class AutoCommandIT {
                 .containsPattern("h3 +penalised .* 2")
                 .containsPattern("h4 +client +- +- ");
         assertThat(status.err()).contains("1 of 3 members");
-        assertThat(auto("status", "--json").out())
-                .contains("\"wanted\":3", "\"name\":\"h2\",\"state\":\"volunteer\"");
+        assertThat(auto("status", "--json").out()).contains("\"wanted\":3", "\"name\":\"h2\",\"state\":\"volunteer\"");
     }
 
     /** A nomination lingers briefly after its member is removed. */
@@ -95,8 +95,7 @@ class AutoCommandIT {
         var two = auto("size", "2");
         assertThat(two.exitCode()).isZero();
         assertThat(two.out()).isEqualTo("2\n");
-        assertThat(two.err())
-                .contains("the desired size is set", "hint: 2 members are worse than 1");
+        assertThat(two.err()).contains("the desired size is set", "hint: 2 members are worse than 1");
         assertThat(keys.get(AutoClusterKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
         for (var nonsense : List.of("0", "many", "65539")) {
             var refused = auto("size", nonsense);
@@ -131,9 +130,8 @@ class AutoCommandIT {
 
     @Test
     void historyAndExplainPrintWhatTheLeaderRecorded() throws Exception {
-        var entry =
-                "{\"number\":7,\"term\":2,\"did\":\"nominate h2\",\"why\":\"1 of 3 members\","
-                        + "\"members\":1,\"wanted\":3,\"guard\":\"1 voter needs 1\"}";
+        var entry = "{\"number\":7,\"term\":2,\"did\":\"nominate h2\",\"why\":\"1 of 3 members\","
+                + "\"members\":1,\"wanted\":3,\"guard\":\"1 voter needs 1\"}";
         keys.put(AutoClusterKeys.LOG + "0000000007", entry, 0);
         keys.put(AutoClusterKeys.NOW, entry, 0);
         assertThat(auto("history").out()).containsPattern("7 +2 +nominate h2 +1 +3 +1 of 3");
@@ -151,9 +149,7 @@ class AutoCommandIT {
     @Test
     void withoutEndpointsTheCurrentLabIsUsed(@TempDir Path raised) throws Exception {
         var turtle = "{ name: turtle1, local: 127.2.63.2, vm: 10.0.0.2 }";
-        Files.writeString(
-                raised.resolve("lab.yaml"),
-                "driver: recording\nengine: etcd\nnodes:\n  - " + turtle + "\n");
+        Files.writeString(raised.resolve("lab.yaml"), "driver: recording\nengine: etcd\nnodes:\n  - " + turtle + "\n");
         try (var driver = new RecordingDriver()) {
             assertThat(LabctlRun.labctl(raised, driver, "up").exitCode()).isZero();
             LabctlRun.labctl(raised, driver, "kill", "turtle1");
@@ -165,8 +161,7 @@ class AutoCommandIT {
     @Test
     void anUnreachableClusterIsReported() {
         try (var driver = new RecordingDriver()) {
-            var labctlRun =
-                    LabctlRun.labctl(folder, driver, "auto", "status", "--endpoints=127.2.61.9:1");
+            var labctlRun = LabctlRun.labctl(folder, driver, "auto", "status", "--endpoints=127.2.61.9:1");
             assertThat(labctlRun.exitCode()).isEqualTo(4);
             assertThat(labctlRun.err()).contains("connection refused; name a running member");
             var few = LabctlRun.labctl(folder, driver, "auto", "demo", "--hosts=1");

@@ -21,11 +21,11 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Tests of certificates without a running lab; the manual's examples cover a running one. */
 class CertsCommandTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private LabctlRun certs(String line) {
-        return LabctlRun.labctl(
-                folder, new RecordingDriver(), Clock.SYSTEM, ("certs " + line).split(" ", -1));
+        return LabctlRun.labctl(folder, new RecordingDriver(), Clock.SYSTEM, ("certs " + line).split(" ", -1));
     }
 
     private Path file(String name) {
@@ -42,8 +42,7 @@ class CertsCommandTest {
 
     @BeforeEach
     void create() {
-        assertThat(certs("create --user alice --days 7").out())
-                .containsPattern("client-alice +good +\\S+ +7 +alice");
+        assertThat(certs("create --user alice --days 7").out()).containsPattern("client-alice +good +\\S+ +7 +alice");
     }
 
     @Test
@@ -56,13 +55,8 @@ class CertsCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "expired, expired",
-        "other-host, for another host",
-        "other-authority, of another authority"
-    })
-    void anInvalidCertificateIsFoundAndRenewedWithItsKey(String defect, String message)
-            throws IOException {
+    @CsvSource({"expired, expired", "other-host, for another host", "other-authority, of another authority"})
+    void anInvalidCertificateIsFoundAndRenewedWithItsKey(String defect, String message) throws IOException {
         var key = Files.readString(file("turtle2-peer.key"));
         certs("spoil turtle2-peer --as " + defect);
         assertThat(defects()).singleElement().asString().startsWith("turtle2-peer " + message);

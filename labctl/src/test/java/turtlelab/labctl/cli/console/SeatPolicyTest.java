@@ -27,15 +27,10 @@ import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** Tests of the command box's allow list, against the programs' own parsers. */
 class SeatPolicyTest {
-    private static final LessonScope SCOPE =
-            new LessonScope(
-                    it -> it.matches("127\\.1\\.7\\.[1-9](:\\d+)?"),
-                    "/seat/scratch",
-                    "/seat/certs",
-                    "/opt/etcd");
+    private static final LessonScope SCOPE = new LessonScope(
+            it -> it.matches("127\\.1\\.7\\.[1-9](:\\d+)?"), "/seat/scratch", "/seat/certs", "/opt/etcd");
     private static final Labctl LABCTL = new Labctl(Labctl.session(Map.of(), Path.of("no-lab")));
-    private static final SeatPolicy POLICY =
-            new SeatPolicy(SCOPE, it -> ParsedCommand.parse(it, Map.of(), LABCTL));
+    private static final SeatPolicy POLICY = new SeatPolicy(SCOPE, it -> ParsedCommand.parse(it, Map.of(), LABCTL));
 
     private static List<String> check(String line) {
         var run = (LessonLine.Run) LessonLineParser.ofTyped(line);
@@ -50,25 +45,25 @@ class SeatPolicyTest {
 
     private static void addCommands(CommandLine command, Map<String, List<String>> all) {
         var spec = command.getCommandSpec();
-        all.put(spec.qualifiedName(), spec.options().stream().map(ParsedCommand::nameOf).toList());
+        all.put(
+                spec.qualifiedName(),
+                spec.options().stream().map(ParsedCommand::nameOf).toList());
         command.getSubcommands().values().forEach(it -> addCommands(it, all));
     }
 
     @Test
     void everyCommandAndEveryFlagOfAnAllowedOneIsClassified() {
         var missing = new ArrayList<String>();
-        listCommands()
-                .forEach(
-                        (name, flags) -> {
-                            var rule = CommandRule.ALL.get(name);
-                            if (rule == null) {
-                                missing.add(name);
-                            } else if (rule.isAllowed()) {
-                                flags.stream()
-                                        .filter(it -> !rule.flags().containsKey(it))
-                                        .forEach(it -> missing.add(name + " --" + it));
-                            }
-                        });
+        listCommands().forEach((name, flags) -> {
+            var rule = CommandRule.ALL.get(name);
+            if (rule == null) {
+                missing.add(name);
+            } else if (rule.isAllowed()) {
+                flags.stream()
+                        .filter(it -> !rule.flags().containsKey(it))
+                        .forEach(it -> missing.add(name + " --" + it));
+            }
+        });
 
         assertThat(missing).as("add these to seat-policy.txt").isEmpty();
     }
@@ -79,19 +74,14 @@ class SeatPolicyTest {
         var flags = all.values().stream().flatMap(List::stream).collect(Collectors.toSet());
 
         assertThat(CommandRule.ALL.keySet()).isSubsetOf(all.keySet());
-        assertThat(
-                        CommandRule.ALL.values().stream()
-                                .flatMap(it -> it.flags().keySet().stream())
-                                .distinct())
+        assertThat(CommandRule.ALL.values().stream()
+                        .flatMap(it -> it.flags().keySet().stream())
+                        .distinct())
                 .isSubsetOf(flags);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            quoteCharacter = '^',
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " => ", quoteCharacter = '^', textBlock = """
                     etcdctl lock job reboot => 'reboot' of `etcdctl lock` is not allowed
                     etcdctl lock job -- reboot => 'reboot' of `etcdctl lock` is not allowed
                     etcdctl watch a -- reboot => could reach beyond your lab
@@ -140,24 +130,19 @@ class SeatPolicyTest {
     @Test
     void aPlainFileNameIsInTheScratchFolder() {
         assertThat(check("etcdctl snapshot save backup.db")).endsWith("/seat/scratch/backup.db");
-        assertThat(check("labctl start turtle1 --data-from=./one"))
-                .endsWith("--data-from=/seat/scratch/one");
+        assertThat(check("labctl start turtle1 --data-from=./one")).endsWith("--data-from=/seat/scratch/one");
     }
 
     @Test
     void everyCommandInTheTextOfALessonIsAllowed() {
         var refused = new ArrayList<String>();
-        var lines =
-                BuiltInLessons.of(ProgramLocator.ofThisMachine(Map.of())).sources().stream()
-                        .flatMap(it -> it.parse().steps().stream())
-                        .flatMap(
-                                it ->
-                                        Pattern.compile("(?m)^\\* `([^`]+)`")
-                                                .matcher(it.text())
-                                                .results())
-                        .map(it -> expand(it.group(1)))
-                        .filter(it -> !it.matches("(kubectl|curl) .*"))
-                        .toList();
+        var lines = BuiltInLessons.of(ProgramLocator.ofThisMachine(Map.of())).sources().stream()
+                .flatMap(it -> it.parse().steps().stream())
+                .flatMap(it ->
+                        Pattern.compile("(?m)^\\* `([^`]+)`").matcher(it.text()).results())
+                .map(it -> expand(it.group(1)))
+                .filter(it -> !it.matches("(kubectl|curl) .*"))
+                .toList();
         for (var line : lines) {
             try {
                 var typed = LessonLineParser.ofTyped(line);
@@ -180,9 +165,7 @@ class SeatPolicyTest {
                 .replace("{certs}", SCOPE.certs())
                 .replace("{newer-etcd}", SCOPE.newerEtcd())
                 .replaceAll("\\{[\\w-]+\\.name}", "turtle1")
-                .replaceAll(
-                        "\\{(turtle\\d|leader|follower|endpoints|peers|[\\w-]+\\.peer)}",
-                        "http://127.1.7.2:2379")
+                .replaceAll("\\{(turtle\\d|leader|follower|endpoints|peers|[\\w-]+\\.peer)}", "http://127.1.7.2:2379")
                 .replaceAll("\\{[\\w.-]+}", "1");
     }
 

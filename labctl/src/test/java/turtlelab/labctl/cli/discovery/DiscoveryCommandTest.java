@@ -25,19 +25,20 @@ import turtlelab.labctl.fixture.RecordingDriver;
 class DiscoveryCommandTest {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private DiscoveryServer service;
 
     @BeforeEach
     void open() {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
-        service =
-                DiscoveryServer.open(
-                        new InetSocketAddress("127.2.78.1", 0),
-                        "",
-                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
-                        DiscoveryServer.Faults.NONE,
-                        Clock.SYSTEM);
+        service = DiscoveryServer.open(
+                new InetSocketAddress("127.2.78.1", 0),
+                "",
+                new DiscoveryTokenStore(settings, Clock.SYSTEM),
+                DiscoveryServer.Faults.NONE,
+                Clock.SYSTEM);
     }
 
     @AfterEach
@@ -63,8 +64,7 @@ class DiscoveryCommandTest {
     void aTokenIsMadeShownAndCorrected() throws Exception {
         var token = token();
         assertThat(token).matches(service.url() + "/[0-9a-f]{32}");
-        SimpleHttp.send(
-                SimpleHttp.Request.putForm(token + "/abc", "value=n1=http://h:2380"), TIMEOUT);
+        SimpleHttp.send(SimpleHttp.Request.putForm(token + "/abc", "value=n1=http://h:2380"), TIMEOUT);
 
         var shown = discovery("show", token);
         assertThat(shown.exitCode()).isZero();

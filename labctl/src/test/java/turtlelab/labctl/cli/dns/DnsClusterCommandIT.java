@@ -30,7 +30,9 @@ import turtlelab.labctl.lab.Ports;
 
 /** Tests of what {@code labctl dns-cluster} creates, and what is left when a step fails. */
 class DnsClusterCommandIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private DnsServer server;
@@ -152,8 +154,7 @@ class DnsClusterCommandIT {
         server.close();
         var down = LabctlRun.labctl(folder, driver, "down");
         assertThat(down.exitCode()).as(down.err()).isZero();
-        assertThat(down.err())
-                .contains("records may be left in DNS: `labctl dns-cluster destroy --server 127");
+        assertThat(down.err()).contains("records may be left in DNS: `labctl dns-cluster destroy --server 127");
         assertThat(driver.running()).isEmpty();
     }
 

@@ -22,7 +22,9 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Tests of {@code labctl dns} from a new user's point of view. */
 class DnsCommandTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private DnsServer server;
     private String at = "";
 
@@ -51,7 +53,8 @@ class DnsCommandTest {
     void aNodeIsPublishedWaitedForAndTakenAway() {
         var added = dns("add", "turtle1", "127.2.79.11", "--server", at);
         assertThat(added.exitCode()).as(added.err()).isZero();
-        assertThat(dns("add", "turtle1", "127.2.79.11", "--server", at).exitCode()).isZero();
+        assertThat(dns("add", "turtle1", "127.2.79.11", "--server", at).exitCode())
+                .isZero();
         assertThat(dns("records", "--server", at).out().lines())
                 .containsExactly(
                         "turtle1.lab.test. 5 IN A 127.2.79.11",
@@ -64,8 +67,7 @@ class DnsCommandTest {
 
         var removed = dns("rm", "turtle1", "turtle9", "--server", at);
         assertThat(removed.exitCode()).isZero();
-        assertThat(removed.err())
-                .contains("turtle1: 3 records removed", "turtle9: 0 records removed");
+        assertThat(removed.err()).contains("turtle1: 3 records removed", "turtle9: 0 records removed");
         var none = dns("records", "--server", at);
         assertThat(none.out()).isEmpty();
         assertThat(none.err()).isEqualTo("lab.test has no records\n");
@@ -92,8 +94,7 @@ class DnsCommandTest {
     void aSecondNameServerIsSentToAnotherAddress() {
         var second = dns("serve", "--listen", at);
         assertThat(second.exitCode()).isEqualTo(4);
-        assertThat(second.err())
-                .contains("cannot listen on " + at, "choose another address with --listen");
+        assertThat(second.err()).contains("cannot listen on " + at, "choose another address with --listen");
     }
 
     @Test

@@ -30,7 +30,9 @@ import turtlelab.labctl.fixture.TestLabs;
 class DnsSyncCommandIT {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private final Queue<Runnable> events = new ArrayDeque<>();
@@ -88,7 +90,9 @@ class DnsSyncCommandIT {
     }
 
     private void removeTurtle3() {
-        var node = driver.members().stream().filter(it -> it.name().equals("turtle3")).findFirst();
+        var node = driver.members().stream()
+                .filter(it -> it.name().equals("turtle3"))
+                .findFirst();
         driver.remove(driver.id(node.orElseThrow().local()));
     }
 

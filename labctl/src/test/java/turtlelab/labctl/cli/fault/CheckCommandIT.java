@@ -27,7 +27,9 @@ import turtlelab.labctl.fixture.RecordingDriver;
 @NeedsEtcd
 class CheckCommandIT {
     private static SingleMember etcd;
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @BeforeAll
     static void start(@TempDir Path data) throws InterruptedException {
@@ -90,16 +92,15 @@ class CheckCommandIT {
     void eachInjectedAnomalyIsDetected(String anomaly, String guarantee) {
         var check = check("--json --sin " + anomaly);
         assertThat(check.exitCode()).as(check.toString()).isEqualTo(7);
-        assertThat(Json.read(check.out()).at("/promises/" + guarantee + "/standing").asText())
+        assertThat(Json.read(check.out())
+                        .at("/promises/" + guarantee + "/standing")
+                        .asText())
                 .isEqualTo("broken");
     }
 
     @Test
     void aRunLastsUntilItsAnomalyWasInjected() {
-        var check =
-                labctl(
-                        new StalledClock(),
-                        "check --for 1s --inject-anomaly stale-read --endpoints " + etcd.url());
+        var check = labctl(new StalledClock(), "check --for 1s --inject-anomaly stale-read --endpoints " + etcd.url());
 
         assertThat(check.exitCode()).as(check.toString()).isEqualTo(7);
     }
@@ -127,11 +128,8 @@ class CheckCommandIT {
         assertThat(refused.err()).contains("add --allow-destructive");
 
         var all = check("--workload all --seed 7 --json --history all.jsonl");
-        assertThat(all.err())
-                .contains(
-                        "Skipping the workloads [compaction, defragmentation, old-txn,", "seed 7");
-        assertThat(Json.read(all.out()).at("/command").asText())
-                .contains("--workload all", "--seed 7");
+        assertThat(all.err()).contains("Skipping the workloads [compaction, defragmentation, old-txn,", "seed 7");
+        assertThat(Json.read(all.out()).at("/command").asText()).contains("--workload all", "--seed 7");
         assertThat(folder.resolve("all.jsonl"))
                 .content()
                 .contains("\"is\":\"watch\"")
@@ -141,18 +139,10 @@ class CheckCommandIT {
     @Test
     void aHistoryWithRepeatedValuesIsRefusedAndNotCalledBroken() throws IOException {
         try (var history = new HistoryWriter(folder.resolve("twice.jsonl"))) {
-            history.accept(
-                    new HistoryLine.Begin(
-                            1, "Foreign", List.of("a"), 0, true, "", 0, "", List.of()));
+            history.accept(new HistoryLine.Begin(1, "Foreign", List.of("a"), 0, true, "", 0, "", List.of()));
             for (int i = 2; i <= 3; i++) {
-                history.accept(
-                        new HistoryLine.Operation(
-                                1,
-                                "a",
-                                i,
-                                i,
-                                OpRequest.put("k", "1", 0),
-                                OpReply.at(i, true, List.of())));
+                history.accept(new HistoryLine.Operation(
+                        1, "a", i, i, OpRequest.put("k", "1", 0), OpReply.at(i, true, List.of())));
             }
             history.accept(new HistoryLine.End(4, ""));
         }

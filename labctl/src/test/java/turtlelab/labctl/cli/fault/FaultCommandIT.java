@@ -14,7 +14,9 @@ import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
 class FaultCommandIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
@@ -35,8 +37,7 @@ class FaultCommandIT {
     @Test
     void anotherLabctlSeesTheFaultAndDownLeavesNothingOfIt() {
         labctl("fault add kill turtle2");
-        assertThat(labctl("status").out())
-                .contains("stopped", "fault 1: kill turtle2, until healed");
+        assertThat(labctl("status").out()).contains("stopped", "fault 1: kill turtle2, until healed");
         assertThat(labctl("status --json").out()).containsOnlyOnce("kill turtle2");
         labctl("down");
         assertThat(folder.resolve(".lab")).doesNotExist();
@@ -94,11 +95,9 @@ class FaultCommandIT {
     void aScriptThatFailsHealsItsOwnFaultsAndNoOthers() throws Exception {
         labctl("fault add dns-slow");
         Files.writeString(folder.resolve("s.yaml"), "at 1s: kill turtle2\nat 2s: kill turtle3");
-        assertThat(labctl("fault script s.yaml").err())
-                .contains("s.yaml:2: kill turtle3 would break the quorum");
+        assertThat(labctl("fault script s.yaml").err()).contains("s.yaml:2: kill turtle3 would break the quorum");
         assertThat(driver.acts).containsSubsequence("SIGKILL turtle2", "launch turtle2");
-        assertThat(labctl("fault list").out().lines())
-                .containsExactly("fault 1: dns-slow 2s, until healed");
+        assertThat(labctl("fault list").out().lines()).containsExactly("fault 1: dns-slow 2s, until healed");
     }
 
     @Test

@@ -21,16 +21,14 @@ class StartQueueTest {
         var events = new LinkedBlockingQueue<String>();
         var release = new CompletableFuture<Integer>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var first =
-                    threads.submit(() -> queue.run("a", it -> events.add("a" + it), release::join));
+            var first = threads.submit(() -> queue.run("a", it -> events.add("a" + it), release::join));
             assertThat(events.take()).isEqualTo("a0");
             var second = threads.submit(() -> queue.run("b", it -> events.add("b" + it), () -> 2));
             assertThat(events.take()).isEqualTo("b1");
             var third = threads.submit(() -> queue.run("c", it -> events.add("c" + it), () -> 3));
             assertThat(events.take()).isEqualTo("c2");
 
-            assertThatThrownBy(() -> queue.run("a", _ -> {}, () -> 0))
-                    .hasMessageContaining("another of your commands");
+            assertThatThrownBy(() -> queue.run("a", _ -> {}, () -> 0)).hasMessageContaining("another of your commands");
             second.cancel(true);
             assertThat(List.of(events.take(), events.take())).containsExactly("b0", "c1");
             release.complete(1);

@@ -23,8 +23,7 @@ import turtlelab.labctl.teach.lesson.LessonChecker;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
 class LessonCommandIT {
-    private static final String RULES =
-            """
+    private static final String RULES = """
             title: Small
             goal: You can.
             minutes: 5
@@ -43,8 +42,11 @@ class LessonCommandIT {
             why: That is why.
             """;
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void write() throws IOException {
@@ -55,8 +57,7 @@ class LessonCommandIT {
     private void write(String name, String rules) throws IOException {
         var lesson = Files.createDirectories(folder.resolve(name));
         Files.writeString(lesson.resolve("lesson.yaml"), rules);
-        Files.writeString(
-                lesson.resolve("text.md"), "# kill\nKill {turtle3}.\n# back\nBring it.\n");
+        Files.writeString(lesson.resolve("text.md"), "# kill\nKill {turtle3}.\n# back\nBring it.\n");
     }
 
     private LabctlRun labctl(String line) {
@@ -86,10 +87,7 @@ class LessonCommandIT {
         assertThat(labctl("lesson check --all").out()).contains("It runs.");
         assertThat(done("lesson hint")).contains("First.").doesNotContain("Second.");
         assertThat(store().progress().orElseThrow())
-                .extracting(
-                        LessonProgress::attempts,
-                        LessonProgress::failedInARow,
-                        LessonProgress::hints)
+                .extracting(LessonProgress::attempts, LessonProgress::failedInARow, LessonProgress::hints)
                 .containsExactly(2, 2, 1);
 
         done("kill turtle3");
@@ -147,10 +145,8 @@ class LessonCommandIT {
         done("lesson start course");
         driver.acts.clear();
 
-        assertThat(labctl("lesson start course other --engine etcd").err())
-                .contains("--engine turtled");
-        assertThat(labctl("lesson start quota --driver vagrant").err())
-                .contains("needs 3 machines");
+        assertThat(labctl("lesson start course other --engine etcd").err()).contains("--engine turtled");
+        assertThat(labctl("lesson start quota --driver vagrant").err()).contains("needs 3 machines");
         assertThat(driver.acts).isEmpty();
         assertThat(store().progress().orElseThrow().lesson()).isEqualTo("small");
     }
@@ -159,9 +155,7 @@ class LessonCommandIT {
     void aCapturedValueCannotMoveAFileOutOfTheScratchFolder() throws IOException {
         write(
                 "course/01-small",
-                RULES.replace(
-                                "labctl kill turtle3]",
-                                "'labctl check {scratch}/{x}', labctl kill turtle3]")
+                RULES.replace("labctl kill turtle3]", "'labctl check {scratch}/{x}', labctl kill turtle3]")
                         + "learn: { x: { ran: status, said: '<<{}>>' } }\n");
         done("lesson start course");
         labctl("status <<../up>>");
@@ -187,7 +181,9 @@ class LessonCommandIT {
         write("course/01-small", RULES.replace("running: 2", "runing: 2"));
         var refused = labctl("lesson start course");
         assertThat(refused.exitCode()).isEqualTo(ExitCodes.USAGE);
-        assertThat(refused.err()).contains("01-small/lesson.yaml:9:", "'running'").hasLineCount(1);
+        assertThat(refused.err())
+                .contains("01-small/lesson.yaml:9:", "'running'")
+                .hasLineCount(1);
         assertThat(folder.resolve(".lab-lessons")).doesNotExist();
         assertThat(labctl("lesson start quorom").err()).contains("did you mean 'quorum'?");
     }
@@ -195,8 +191,7 @@ class LessonCommandIT {
     @Test
     void theTeachersNoticeIsShownAsTextUntilTheLearnerGoesOn() {
         store().setNotice("Lunch\033[2J" + ProgressStore.NOTICE_SEPARATOR + "Back at one");
-        assertThat(done("lesson"))
-                .startsWith("Your teacher says: Lunch [2J\nYour teacher says: Back at one\n");
+        assertThat(done("lesson")).startsWith("Your teacher says: Lunch [2J\nYour teacher says: Back at one\n");
         done("lesson start course");
         assertThat(done("lesson")).doesNotContain("Lunch");
     }
@@ -205,9 +200,7 @@ class LessonCommandIT {
     void aStepThatNeedsAnEtcdIsReadWhereThereIsNone() throws Exception {
         done("lesson start course");
         var lab = new LabFolder(folder.resolve(".lab"));
-        var lessonChecker =
-                new LessonChecker(
-                        lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
+        var lessonChecker = new LessonChecker(lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
         var state = lessonChecker.check().orElseThrow();
         assertThat(state.isRecorded()).isTrue();
         assertThat(state.unmet()).isEmpty();
@@ -236,11 +229,8 @@ class LessonCommandIT {
 
     @Test
     void aCommandIsNeverWrappedAndStandsAloneAsAnItem() {
-        assertThat(
-                        new MarkdownWrapper(20)
-                                .of("Type **this** now: `labctl kill turtle1`.\n\n* `a b`\n* c"))
-                .containsExactly(
-                        "Type this now:", "`labctl kill turtle1`.", "", "    a b", "  * c");
+        assertThat(new MarkdownWrapper(20).of("Type **this** now: `labctl kill turtle1`.\n\n* `a b`\n* c"))
+                .containsExactly("Type this now:", "`labctl kill turtle1`.", "", "    a b", "  * c");
     }
 
     @Test

@@ -15,8 +15,11 @@ import turtlelab.labctl.fixture.TestLabs;
 /** {@code labctl config}: one node or all. */
 class ConfigCommandTest {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void writeLabFile() throws IOException {

@@ -26,7 +26,9 @@ class GuardedAddIT {
     private static final String SECOND = "http://127.2.62.2:2380";
     private static final String THIRD = "http://127.2.62.3:2380";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private ServerProcess etcd;
 
     @BeforeEach
@@ -59,9 +61,7 @@ class GuardedAddIT {
     void oneBecomesTwoAsInThePostAndAThirdHasToWait() throws Exception {
         var added = ctl("member", "add", "node-b", SECOND);
         assertThat(added.exitCode()).as(added.err()).isZero();
-        assertThat(added.out())
-                .matches(
-                        """
+        assertThat(added.out()).matches("""
                         Added member named node-b with ID [0-9a-f]+ to cluster
 
                         ETCD_NAME="node-b"
@@ -72,8 +72,7 @@ class GuardedAddIT {
                         ETCD_NAME="node-b"
                         ETCD_INITIAL_CLUSTER="node-b=%1$s,node-a=http://127.2.62.1:2380"
                         ETCD_INITIAL_CLUSTER_STATE="existing"
-                        """
-                                .formatted(SECOND));
+                        """.formatted(SECOND));
         assertThat(added.err()).contains("warning: one member becomes two: writes stop until");
 
         var inV2 = ctl("member", "add", "node-c", THIRD);

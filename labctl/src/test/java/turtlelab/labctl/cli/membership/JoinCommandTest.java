@@ -25,7 +25,9 @@ import turtlelab.labctl.fixture.RecordingDriver;
 class JoinCommandTest {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private DiscoveryServer service;
     private String token;
@@ -33,16 +35,14 @@ class JoinCommandTest {
     @BeforeEach
     void open() throws Exception {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
-        service =
-                DiscoveryServer.open(
-                        new InetSocketAddress("127.2.46.100", 0),
-                        "",
-                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
-                        DiscoveryServer.Faults.NONE,
-                        Clock.SYSTEM);
-        token =
-                SimpleHttp.send(SimpleHttp.Request.get(service.url() + "/new?size=3"), TIMEOUT)
-                        .body();
+        service = DiscoveryServer.open(
+                new InetSocketAddress("127.2.46.100", 0),
+                "",
+                new DiscoveryTokenStore(settings, Clock.SYSTEM),
+                DiscoveryServer.Faults.NONE,
+                Clock.SYSTEM);
+        token = SimpleHttp.send(SimpleHttp.Request.get(service.url() + "/new?size=3"), TIMEOUT)
+                .body();
     }
 
     @AfterEach
@@ -55,16 +55,13 @@ class JoinCommandTest {
     void elasticEtcdsEnvironmentIsEnough() {
         var labctlRun = join(environment());
         assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
-        assertThat(labctlRun.out())
-                .isEqualTo(
-                        """
+        assertThat(labctlRun.out()).isEqualTo("""
                         ETCD_INITIAL_CLUSTER_STATE="new"
                         ETCD_INITIAL_ADVERTISE_PEER_URLS="http://127.2.46.1:2380"
                         ETCD_DISCOVERY="%s"
                         ETCD_NAME="n1"
                         ETCD_DATA_DIR="%s"
-                        """
-                                .formatted(token, folder.resolve("n1.data")));
+                        """.formatted(token, folder.resolve("n1.data")));
     }
 
     @Test
@@ -110,25 +107,23 @@ class JoinCommandTest {
 
     @Test
     void oneDashIsAsGoodAsTwo() {
-        var labctlRun =
-                join(
-                        Map.of(),
-                        "-name=n3",
-                        "-discovery=" + token + "/",
-                        "-initial-advertise-peer-urls=http://127.2.46.3:2380",
-                        "-join-strategy=prepared",
-                        "-cluster-size=-1",
-                        "-client-port=2379",
-                        "-data-dir=" + folder.resolve("n3"),
-                        "-logtostderr",
-                        "-v=2",
-                        "-o=flags");
+        var labctlRun = join(
+                Map.of(),
+                "-name=n3",
+                "-discovery=" + token + "/",
+                "-initial-advertise-peer-urls=http://127.2.46.3:2380",
+                "-join-strategy=prepared",
+                "-cluster-size=-1",
+                "-client-port=2379",
+                "-data-dir=" + folder.resolve("n3"),
+                "-logtostderr",
+                "-v=2",
+                "-o=flags");
         assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
         assertThat(labctlRun.out())
-                .isEqualTo(
-                        "-initial-cluster-state=new -discovery=%s".formatted(token)
-                                + " -initial-advertise-peer-urls=http://127.2.46.3:2380 -name=n3"
-                                + " -data-dir=%s\n".formatted(folder.resolve("n3")));
+                .isEqualTo("-initial-cluster-state=new -discovery=%s".formatted(token)
+                        + " -initial-advertise-peer-urls=http://127.2.46.3:2380 -name=n3"
+                        + " -data-dir=%s\n".formatted(folder.resolve("n3")));
         assertThat(labctlRun.err()).contains("new: 0 listed of 3");
         assertThat(folder.resolve("n3")).doesNotExist();
     }
@@ -147,9 +142,7 @@ class JoinCommandTest {
     void helpIsNoConfiguration() {
         var help = join(Map.of(), "--help");
         assertThat(help.exitCode()).isZero();
-        assertThat(help.out())
-                .contains("Prepare a cluster for a node")
-                .doesNotContain("ETCD_NAME=");
+        assertThat(help.out()).contains("Prepare a cluster for a node").doesNotContain("ETCD_NAME=");
     }
 
     private void assertRefused(String variable, String value, String why) {

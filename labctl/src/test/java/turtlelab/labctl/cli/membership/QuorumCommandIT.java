@@ -15,7 +15,9 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 class QuorumCommandIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
 
     @AfterEach
@@ -80,9 +82,7 @@ class QuorumCommandIT {
     @Test
     void whatIfAsksTheLiveCluster() throws IOException {
         assertThat(whatIf("kill", "turtle2").err()).contains("no lab exists");
-        Files.writeString(
-                folder.resolve("lab.yaml"),
-                """
+        Files.writeString(folder.resolve("lab.yaml"), """
                 driver: recording
                 engine: etcd
                 nodes:
@@ -103,8 +103,7 @@ class QuorumCommandIT {
                 .contains("NOT safe", "Afterwards 1 is: writes would stop.")
                 .contains("instead: stop 1 at a time");
         assertThat(whatIf("remove", "turtle2").exitCode()).isZero();
-        assertThat(whatIf("add", "--learner").out())
-                .contains("A learner does not vote, so the quorum is unchanged.");
+        assertThat(whatIf("add", "--learner").out()).contains("A learner does not vote, so the quorum is unchanged.");
         assertThat(whatIf("kill", "turtle9").err())
                 .contains("no member 'turtle9'; its members are turtle1, turtle2, turtle3");
         assertThat(whatIf("kill").exitCode()).isEqualTo(1);

@@ -32,7 +32,9 @@ import turtlelab.labctl.teach.lesson.ProgressStore;
 /** Tests of the learner's and teacher's commands, with a real room and a real agent process. */
 @Timeout(120)
 class RoomCommandIT {
-    @TempDir Path home;
+    @TempDir
+    Path home;
+
     private RoomAgent roomAgent;
     private RoomRoster roomRoster;
     private RoomServer server;
@@ -43,12 +45,7 @@ class RoomCommandIT {
         roomAgent = new RoomAgent(seat());
         var room = new RoomAgent(new LabFolder(home.resolve(".lab"))).room();
         roomRoster =
-                new RoomRoster(
-                        room.store(),
-                        Map.of(),
-                        List.of("molasses"),
-                        InstantSource.system(),
-                        new SecureRandom());
+                new RoomRoster(room.store(), Map.of(), List.of("molasses"), InstantSource.system(), new SecureRandom());
         server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roomRoster, room, Clock.SYSTEM);
     }
 
@@ -63,9 +60,7 @@ class RoomCommandIT {
     }
 
     private LabctlRun labctl(String line) {
-        var words =
-                line.replace("ROOM", server.address().toString())
-                        .replace("CODE", roomRoster.code());
+        var words = line.replace("ROOM", server.address().toString()).replace("CODE", roomRoster.code());
         try (var driver = new RecordingDriver()) {
             return LabctlRun.labctl(home, driver, words.split(" ", -1));
         }
@@ -91,7 +86,8 @@ class RoomCommandIT {
         await(() -> labctl("room --seat 7").out().contains("`labctl incident start molasses`"));
 
         var session = Labctl.session(Map.of("LAB_ROSTER", home.toString()), home);
-        assertThat(new Labctl(session).call(session, List.of("down", "--seat=7"))).isZero();
+        assertThat(new Labctl(session).call(session, List.of("down", "--seat=7")))
+                .isZero();
         assertThat(roomAgent.isRunning()).as("after the down of another verb").isTrue();
         assertThat(labctl("down --seat 7").exitCode()).isZero();
         assertThat(roomAgent.isRunning()).isFalse();
@@ -99,9 +95,7 @@ class RoomCommandIT {
 
         assertThat(labctl("room leave Bye. --seat 7").exitCode()).isZero();
         assertThat(home.resolve(".lab-7-room")).doesNotExist();
-        assertThat(roomRoster.rows())
-                .extracting(RosterRow::remark)
-                .containsExactly("has left: Bye.");
+        assertThat(roomRoster.rows()).extracting(RosterRow::remark).containsExactly("has left: Bye.");
         server.close();
         assertThat(labctl("room show --csv").out()).contains("\r\n7,Ada,,0,0,0,0,left,");
     }

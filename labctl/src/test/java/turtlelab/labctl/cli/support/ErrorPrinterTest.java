@@ -11,9 +11,7 @@ class ErrorPrinterTest {
 
     @Test
     void aFileThatCannotBeUsedIsNamedWithItsReason() {
-        assertThat(
-                        ErrorPrinter.lines(
-                                new UncheckedIOException(new AccessDeniedException("/a/.lab"))))
+        assertThat(ErrorPrinter.lines(new UncheckedIOException(new AccessDeniedException("/a/.lab"))))
                 .containsExactly("cannot use /a/.lab: permission denied");
         assertThat(ErrorPrinter.lines(new UncheckedIOException(new IOException("Broken pipe"))))
                 .containsExactly("cannot use a file: Broken pipe");

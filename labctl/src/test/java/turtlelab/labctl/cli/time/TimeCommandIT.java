@@ -20,8 +20,11 @@ import turtlelab.labctl.lab.LabFolder;
 
 /** Tests of what {@code labctl time} refuses, and of other commands in a slowed lab. */
 class TimeCommandIT {
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
@@ -44,8 +47,7 @@ class TimeCommandIT {
         assertRefused("time tenth", 2, "Only turtled can be slowed down");
         assertRefused("time next", 2, "run `labctl time manual`");
         assertRefused("time go", 2, "run `labctl time manual`");
-        assertRefused(
-                "time slow", 1, "use normal, 0.1x, 0.01x, manual, next, deliver, drop or timeout");
+        assertRefused("time slow", 1, "use normal, 0.1x, 0.01x, manual, next, deliver, drop or timeout");
         assertRefused("time timeout", 1, "name the node");
         assertRefused("time timeout turtle1", 2, "Only turtled");
         assertRefused("time deliver --kind votes", 1, "use one of pre-vote,");
@@ -65,8 +67,7 @@ class TimeCommandIT {
         slow(ClockSpeed.HUNDREDTH);
         assertThat(labctl("status").out()).contains("Time runs at a hundredth");
         assertThat(labctl("status --json").out()).contains("\"time\" : \"hundredth\"");
-        for (var verb :
-                List.of("bench", "compare add", "check --for 1s", "add", "replace turtle1")) {
+        for (var verb : List.of("bench", "compare add", "check --for 1s", "add", "replace turtle1")) {
             assertRefused(verb, 2, "run `labctl time normal` first");
         }
     }

@@ -16,7 +16,8 @@ import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 
 class ViewCommandTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private LabctlRun view(String line) {
         var words = ("view " + line).split(" ", -1);
@@ -42,11 +43,7 @@ class ViewCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "--terminal --json, choose one",
-        "--json --port 1, choose one",
-        "--port 70000, 65535"
-    })
+    @CsvSource({"--terminal --json, choose one", "--json --port 1, choose one", "--port 70000, 65535"})
     void optionsThatMakeNoSenseAreRefused(String options, String fix) {
         var view = view(options);
 

@@ -28,12 +28,13 @@ class BindIT {
     private static final Path NAMED = Path.of("/usr/sbin/named");
 
     /** BIND listens only on addresses assigned to an interface, not on any loopback address. */
-    private static final InetSocketAddress SERVER =
-            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 5355);
+    private static final InetSocketAddress SERVER = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 5355);
 
     private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MTI=";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Process named;
 
     @AfterEach
@@ -44,17 +45,13 @@ class BindIT {
     }
 
     private void start() throws Exception {
-        Files.writeString(
-                folder.resolve("lab.zone"),
-                """
+        Files.writeString(folder.resolve("lab.zone"), """
                 $TTL 5
                 @ IN SOA ns.lab.test. root.lab.test. 1 60 10 3600 5
                 @ IN NS ns.lab.test.
                 ns IN A 127.2.33.1
                 """);
-        Files.writeString(
-                folder.resolve("named.conf"),
-                """
+        Files.writeString(folder.resolve("named.conf"), """
                 key "lab" { algorithm hmac-sha256; secret "%2$s"; };
                 options {
                     directory "%1$s"; pid-file none; session-keyfile none;
@@ -66,16 +63,13 @@ class BindIT {
                     type primary; file "lab.zone";
                     allow-update { key "lab"; }; allow-transfer { key "lab"; };
                 };
-                """
-                        .formatted(folder, SECRET));
-        named =
-                new ProcessBuilder(NAMED.toString(), "-g", "-c", "" + folder.resolve("named.conf"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("named.log").toFile())
-                        .start();
+                """.formatted(folder, SECRET));
+        named = new ProcessBuilder(NAMED.toString(), "-g", "-c", "" + folder.resolve("named.conf"))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("named.log").toFile())
+                .start();
         boolean responds =
-                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
-                        .await(Duration.ofMillis(100), this::responds);
+                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM).await(Duration.ofMillis(100), this::responds);
         assertThat(responds).as(Files.readString(folder.resolve("named.log"))).isTrue();
     }
 
@@ -107,9 +101,7 @@ class BindIT {
                 .singleElement()
                 .satisfies(target -> assertThat(target.host()).isEqualTo("n2.lab.test"));
         var unsigned = new Rfc2136Provider(SERVER, zone, Optional.empty());
-        assertThat(
-                        org.assertj.core.api.Assertions.catchThrowable(
-                                () -> unsigned.add(records.of("n3", "127.0.0.4"))))
+        assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> unsigned.add(records.of("n3", "127.0.0.4"))))
                 .hasMessageContaining("refuses the update (REFUSED)");
     }
 }

@@ -20,7 +20,9 @@ import turtlelab.labctl.lab.Ports;
 
 class CloudDnsProviderTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final FakeCloudDns fake = new FakeCloudDns();
     private final NodeRecords records = new NodeRecords("lab.test", Ports.STANDARD, 5);
 
@@ -83,17 +85,11 @@ class CloudDnsProviderTest {
 
     @Test
     void aRejectionIncludesTheApiError() {
-        assertThatThrownBy(
-                        () ->
-                                CloudDnsProvider.open(
-                                        fake.account("wrong"), "lab.test", new RecordingClock()))
+        assertThatThrownBy(() -> CloudDnsProvider.open(fake.account("wrong"), "lab.test", new RecordingClock()))
                 .isInstanceOf(LabException.class)
                 .hasMessageContaining("who are you")
                 .hasMessageNotContaining("wrong");
-        assertThatThrownBy(
-                        () ->
-                                CloudDnsProvider.open(
-                                        fake.account("secret"), "other.test", new RecordingClock()))
+        assertThatThrownBy(() -> CloudDnsProvider.open(fake.account("secret"), "other.test", new RecordingClock()))
                 .hasMessageContaining("has no zone 'other.test'");
     }
 
@@ -140,8 +136,7 @@ class CloudDnsProviderTest {
         cloud().add(records.of("www", "127.0.0.9"));
         cloud().add(new NodeRecords("xa.b.lab.test", Ports.STANDARD, 5).of("n1", "127.0.0.8"));
         var own = new NodeRecords("a.b.lab.test", Ports.STANDARD, 5).of("n1", "127.0.0.2");
-        var below =
-                CloudDnsProvider.open(fake.account("secret"), "a.b.Lab.test", new RecordingClock());
+        var below = CloudDnsProvider.open(fake.account("secret"), "a.b.Lab.test", new RecordingClock());
         below.add(own);
         assertThat(below.records()).containsExactlyElementsOf(own);
     }

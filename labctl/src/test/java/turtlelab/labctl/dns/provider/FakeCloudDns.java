@@ -101,8 +101,7 @@ final class FakeCloudDns implements AutoCloseable {
     }
 
     private boolean exists(JsonNode body) {
-        return records.entrySet().stream()
-                .anyMatch(it -> it.getValue().equals(stored(body, it.getKey())));
+        return records.entrySet().stream().anyMatch(it -> it.getValue().equals(stored(body, it.getKey())));
     }
 
     private static String id(String path) {
@@ -110,8 +109,7 @@ final class FakeCloudDns implements AutoCloseable {
     }
 
     private static String error(int code, String message) {
-        return "{\"success\":false,\"errors\":[{\"code\":%d,\"message\":\"%s\"}]}"
-                .formatted(code, message);
+        return "{\"success\":false,\"errors\":[{\"code\":%d,\"message\":\"%s\"}]}".formatted(code, message);
     }
 
     private String result(String method, String path, String query, JsonNode body) {

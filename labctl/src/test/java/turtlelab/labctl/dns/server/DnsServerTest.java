@@ -143,20 +143,11 @@ class DnsServerTest {
 
     @Test
     void oneClientSeesStaleRecordsAndTheOthersDoNot() throws DnsLookupException {
-        reopen(
-                new DnsFaults(
-                        Duration.ZERO,
-                        Map.of("127.2.31.9", Duration.ofSeconds(10)),
-                        0,
-                        Duration.ZERO));
+        reopen(new DnsFaults(Duration.ZERO, Map.of("127.2.31.9", Duration.ofSeconds(10)), 0, Duration.ZERO));
         time.pause(Duration.ofMinutes(1));
         zone.add(records.of("n1", "127.0.0.2"));
-        var stale =
-                DnsJavaResolver.at(
-                        server.address(), Optional.of("127.2.31.9"), Duration.ofSeconds(2));
-        var fresh =
-                DnsJavaResolver.at(
-                        server.address(), Optional.of("127.2.31.8"), Duration.ofSeconds(2));
+        var stale = DnsJavaResolver.at(server.address(), Optional.of("127.2.31.9"), Duration.ofSeconds(2));
+        var fresh = DnsJavaResolver.at(server.address(), Optional.of("127.2.31.8"), Duration.ofSeconds(2));
         assertThat(fresh.addresses("n1.lab.test")).containsExactly("127.0.0.2");
         assertThatThrownBy(() -> stale.addresses("n1.lab.test"))
                 .isInstanceOf(DnsLookupException.class)
@@ -177,7 +168,8 @@ class DnsServerTest {
         reopen(new DnsFaults(Duration.ZERO, Map.of(), 0, late));
         for (var tcp : List.of(false, true)) {
             var before = time.nanos();
-            assertThat(query("lab.test", Type.SOA, tcp).getSection(Section.ANSWER)).hasSize(1);
+            assertThat(query("lab.test", Type.SOA, tcp).getSection(Section.ANSWER))
+                    .hasSize(1);
             assertThat(time.nanos() - before).as("tcp: %s", tcp).isEqualTo(late.toNanos());
         }
     }
@@ -187,7 +179,8 @@ class DnsServerTest {
         var services = new NodeRecords.Services("blue", true);
         zone.add(new NodeRecords("lab.test", services, Ports.STANDARD, 5).of("n1", "127.0.0.2"));
         for (var name : List.of("_etcd-server-ssl-blue._tcp", "_etcd-client-ssl-blue._tcp")) {
-            assertThat(query(name + ".lab.test", Type.SRV).getSection(Section.ANSWER)).hasSize(1);
+            assertThat(query(name + ".lab.test", Type.SRV).getSection(Section.ANSWER))
+                    .hasSize(1);
         }
         var plain = query("_etcd-server._tcp.lab.test", Type.SRV);
         assertThat(plain.getRcode()).isEqualTo(Rcode.NXDOMAIN);
@@ -197,12 +190,8 @@ class DnsServerTest {
     void aMissReportsHowLongItMayBeCached() {
         var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
         assertThat(dns.negativeTtl("lab.test")).contains(Duration.ofSeconds(7));
-        var missing =
-                new DnsReadinessCheck("lab.test", 1, time)
-                        .missing(new DnsReadinessCheck.Observer("n1", dns));
-        assertThat(missing)
-                .isNotEmpty()
-                .allMatch(line -> line.endsWith("(a miss may be cached for 7 s)"));
+        var missing = new DnsReadinessCheck("lab.test", 1, time).missing(new DnsReadinessCheck.Observer("n1", dns));
+        assertThat(missing).isNotEmpty().allMatch(line -> line.endsWith("(a miss may be cached for 7 s)"));
     }
 
     @Test
@@ -211,16 +200,11 @@ class DnsServerTest {
         var answer = query("a.lab.test", Type.A);
         assertThat(answer.getSection(Section.ANSWER)).allMatch(it -> it.getType() == Type.CNAME);
         var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(1));
-        assertThatThrownBy(() -> dns.addresses("a.lab.test"))
-                .isInstanceOf(DnsLookupException.class);
+        assertThatThrownBy(() -> dns.addresses("a.lab.test")).isInstanceOf(DnsLookupException.class);
     }
 
     private static Record alias(String from, String to) {
-        return new CNAMERecord(
-                NodeRecords.name(from + ".lab.test"),
-                DClass.IN,
-                5,
-                NodeRecords.name(to + ".lab.test"));
+        return new CNAMERecord(NodeRecords.name(from + ".lab.test"), DClass.IN, 5, NodeRecords.name(to + ".lab.test"));
     }
 
     @Test
@@ -253,9 +237,8 @@ class DnsServerTest {
                 socket.send(new DatagramPacket(bytes, length, server.address()));
             }
         }
-        try (var socket =
-                new java.net.Socket(
-                        InetAddress.getByName("127.2.31.1"), server.address().getPort())) {
+        try (var socket = new java.net.Socket(
+                InetAddress.getByName("127.2.31.1"), server.address().getPort())) {
             socket.getOutputStream().write(new byte[] {0, 4, 1, 2, 3, 4});
         }
         assertThat(query("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);
@@ -305,9 +288,7 @@ class DnsServerTest {
 
     private static DnsFaults faultsOf(String fault) {
         return DnsFaults.NONE.combinedWith(
-                new EffectiveFaults(
-                        List.of(new TargetResolver(List.of()).fault(FaultSpec.parse(fault), 1, 0)),
-                        0));
+                new EffectiveFaults(List.of(new TargetResolver(List.of()).fault(FaultSpec.parse(fault), 1, 0)), 0));
     }
 
     @Test

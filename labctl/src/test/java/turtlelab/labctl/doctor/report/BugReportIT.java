@@ -23,8 +23,12 @@ import turtlelab.labctl.lab.LabFolder;
 /** Tests of {@code labctl doctor --report}. Every planted secret contains "PLANTED". */
 class BugReportIT {
 
-    @TempDir Path folder;
-    @AutoClose private final RecordingDriver recording = new RecordingDriver();
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final RecordingDriver recording = new RecordingDriver();
+
     private Driver driver = recording;
     private final Map<String, String> environment = new HashMap<>();
 
@@ -141,8 +145,7 @@ class BugReportIT {
     @Test
     void noLogOrSettingOfAMachineGivesASecretAway() throws IOException {
         var machines = useMachines();
-        var log =
-                """
+        var log = """
                 2026-01-01T10:00:00.000Z [grpc-1] DEBUG RequestStats - request stats PLANTED-1
                 2026-01-01T10:00:00.000Z [http-1] DEBUG Gateway - cannot read a request
                 turtlelab.node.http.BadJsonException: PLANTED-2
@@ -164,10 +167,7 @@ class BugReportIT {
     @Test
     void onlyTheEndOfALongLogIsKept() throws IOException {
         write(".lab/warden.d/warden.log", "first\n" + "between\n".repeat(100_000) + "last\n");
-        assertThat(report())
-                .contains("between\nlast")
-                .doesNotContain("first\n")
-                .hasSizeLessThan(20_000);
+        assertThat(report()).contains("between\nlast").doesNotContain("first\n").hasSizeLessThan(20_000);
     }
 
     @Test
@@ -175,19 +175,11 @@ class BugReportIT {
         var pid = folder.resolve("pid");
         install("vagrant", "echo $$ >'%s'; exec tail -f /dev/null".formatted(pid));
         var lab = TestLabs.live(TestLabs.threeTurtles(160), recording, folder);
-        var report =
-                new BugReport(
-                                folder.resolve("lab.yaml"),
-                                new LabFolder(folder.resolve(".lab")),
-                                environment,
-                                "1.2")
-                        .collect(() -> lab, Duration.ofSeconds(5));
-        assertThat(report)
-                .contains("--- vagrant --version", "(incomplete after 5 s)", "labctl 1.2");
-        assertThat(
-                        ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
-                                .map(ProcessHandle::onExit)
-                                .stream())
+        var report = new BugReport(
+                        folder.resolve("lab.yaml"), new LabFolder(folder.resolve(".lab")), environment, "1.2")
+                .collect(() -> lab, Duration.ofSeconds(5));
+        assertThat(report).contains("--- vagrant --version", "(incomplete after 5 s)", "labctl 1.2");
+        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).map(ProcessHandle::onExit).stream())
                 .allSatisfy(exit -> assertThat(exit).succeedsWithin(TestTimeouts.ofSeconds(10)));
     }
 
@@ -211,8 +203,7 @@ class BugReportIT {
 
     @Test
     void badArgumentsAreRefusedBeforeAnythingIsCollected() {
-        assertThat(labctl("doctor", "--report", "missing/a.txt").err())
-                .startsWith("labctl: cannot write to ");
+        assertThat(labctl("doctor", "--report", "missing/a.txt").err()).startsWith("labctl: cannot write to ");
         assertThat(labctl("doctor", "--report", "--json").err()).contains("leave out --json");
     }
 }

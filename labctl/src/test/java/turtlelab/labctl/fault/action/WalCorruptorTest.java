@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WalCorruptorTest {
-    @TempDir Path data;
+    @TempDir
+    Path data;
+
     private final byte[] bytes = new byte[200_000];
     private Path newest;
 

@@ -159,13 +159,12 @@ class LinkFaultsIT {
         void connectionsAreResetAgainAndAgain() throws Exception {
             inject("reset turtle1 --every 2s");
             for (var connection : List.of(there, lab.connect(1, 2))) {
-                assertThatThrownBy(
-                                () -> {
-                                    for (int i = 0; i < 1000; i++) {
-                                        connection.send(1);
-                                        Clock.SYSTEM.pause(Duration.ofMillis(20));
-                                    }
-                                })
+                assertThatThrownBy(() -> {
+                            for (int i = 0; i < 1000; i++) {
+                                connection.send(1);
+                                Clock.SYSTEM.pause(Duration.ofMillis(20));
+                            }
+                        })
                         .isInstanceOf(IOException.class);
             }
         }
@@ -189,7 +188,8 @@ class LinkFaultsIT {
         void aFaultExpires() throws Exception {
             inject("pause turtle2 --for 1s");
             there.timeFor(1);
-            ProbedLab.await(() -> new FaultStore(lab.live.faultDaemon()).read().faults().isEmpty());
+            ProbedLab.await(
+                    () -> new FaultStore(lab.live.faultDaemon()).read().faults().isEmpty());
         }
 
         @Test

@@ -23,38 +23,32 @@ final class LinkProbe {
     }
 
     public static void main(String[] args) throws IOException {
-        listen(
-                "ETCD_LISTEN_PEER_URLS",
-                in -> {
-                    try (var file = Files.newOutputStream(Path.of(in.readUTF()))) {
-                        in.transferTo(file);
-                    }
-                });
-        listen(
-                "ETCD_LISTEN_CLIENT_URLS",
-                in -> {
-                    try (var peer = new Socket(in.readUTF(), Ports.STANDARD.peer())) {
-                        peer.setTcpNoDelay(true);
-                        in.transferTo(peer.getOutputStream());
-                    }
-                });
+        listen("ETCD_LISTEN_PEER_URLS", in -> {
+            try (var file = Files.newOutputStream(Path.of(in.readUTF()))) {
+                in.transferTo(file);
+            }
+        });
+        listen("ETCD_LISTEN_CLIENT_URLS", in -> {
+            try (var peer = new Socket(in.readUTF(), Ports.STANDARD.peer())) {
+                peer.setTcpNoDelay(true);
+                in.transferTo(peer.getOutputStream());
+            }
+        });
     }
 
     private static void listen(String variable, Service service) throws IOException {
         var url = URI.create(System.getenv().getOrDefault(variable, "").replaceFirst(",.*", ""));
         var server = new ServerSocket(url.getPort(), 50, InetAddress.ofLiteral(url.getHost()));
-        Thread.ofPlatform()
-                .start(
-                        () -> {
-                            try {
-                                while (true) {
-                                    var client = server.accept();
-                                    Thread.ofPlatform().start(() -> serve(client, service));
-                                }
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                        });
+        Thread.ofPlatform().start(() -> {
+            try {
+                while (true) {
+                    var client = server.accept();
+                    Thread.ofPlatform().start(() -> serve(client, service));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static void serve(Socket client, Service service) {

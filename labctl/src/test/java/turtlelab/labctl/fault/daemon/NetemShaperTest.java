@@ -14,8 +14,7 @@ import turtlelab.labctl.lab.Lab;
 class NetemShaperTest {
 
     private static final Lab LAB = TestLabs.threeTurtles(144);
-    private static final LinkFaults SLOW =
-            LinkFaults.slow(Duration.ofMillis(80), Duration.ofMillis(5));
+    private static final LinkFaults SLOW = LinkFaults.slow(Duration.ofMillis(80), Duration.ofMillis(5));
 
     private static String rules(String node, Map<RelayLink, LinkFaults> links) {
         return String.join("\n", NetemShaper.commands(LAB, LAB.node(node), links));

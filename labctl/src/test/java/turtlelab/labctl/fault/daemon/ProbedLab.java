@@ -53,23 +53,19 @@ final class ProbedLab implements AutoCloseable {
 
     ProbedLab(String driver, Path folder) throws IOException {
         var hostContext = TestLabs.surroundings(folder, Clock.SYSTEM);
-        var probe =
-                ShellCommand.of(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LinkProbe.class.getName());
-        Files.writeString(
-                folder.resolve("bin/etcd"),
-                TestLabs.FAKE_ETCD + "exec " + probe.commandLine() + "\n");
+        var probe = ShellCommand.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LinkProbe.class.getName());
+        Files.writeString(folder.resolve("bin/etcd"), TestLabs.FAKE_ETCD + "exec " + probe.commandLine() + "\n");
         var state = new LabFolder(folder.resolve(".lab"));
-        live =
-                new LiveLab(
-                        TestLabs.threeTurtles(222).withDriver(driver).onNetwork("10.231.22"),
-                        state,
-                        Drivers.open(driver, state.path()),
-                        hostContext);
+        live = new LiveLab(
+                TestLabs.threeTurtles(222).withDriver(driver).onNetwork("10.231.22"),
+                state,
+                Drivers.open(driver, state.path()),
+                hostContext);
     }
 
     void create() throws InterruptedException {
@@ -113,8 +109,7 @@ final class ProbedLab implements AutoCloseable {
         assertThat(happensWithin(LIMIT, condition)).as("in time").isTrue();
     }
 
-    static boolean happensWithin(Duration limit, BooleanSupplier condition)
-            throws InterruptedException {
+    static boolean happensWithin(Duration limit, BooleanSupplier condition) throws InterruptedException {
         return Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(2), condition);
     }
 

@@ -23,19 +23,9 @@ class EffectiveFaultsTest {
 
     @Test
     void delaysAddUpLossesMultiplyAndTheLowestBandwidthApplies() {
-        assertThat(
-                        at(
-                                        0,
-                                        "delay a 10ms",
-                                        "delay b 5ms",
-                                        "loss a 50%",
-                                        "loss b 50%",
-                                        "bandwidth a 2k",
-                                        "bandwidth b 1m")
-                                .linkFaults())
-                .containsEntry(
-                        A_B,
-                        new LinkFaults(false, Duration.ofMillis(15), Duration.ZERO, 0.75, 2048));
+        assertThat(at(0, "delay a 10ms", "delay b 5ms", "loss a 50%", "loss b 50%", "bandwidth a 2k", "bandwidth b 1m")
+                        .linkFaults())
+                .containsEntry(A_B, new LinkFaults(false, Duration.ofMillis(15), Duration.ZERO, 0.75, 2048));
     }
 
     @Test
@@ -47,9 +37,8 @@ class EffectiveFaultsTest {
 
     @Test
     void aFlappingLinkIsCutInEverySecondPeriod() {
-        assertThat(
-                        Stream.of(0, 1000, 2000)
-                                .map(now -> at(now, "flap a every 1s").linkFaults().get(A_B)))
+        assertThat(Stream.of(0, 1000, 2000)
+                        .map(now -> at(now, "flap a every 1s").linkFaults().get(A_B)))
                 .containsExactly(LinkFaults.CUT, LinkFaults.NONE, LinkFaults.CUT);
     }
 

@@ -10,14 +10,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultSpecTest {
     private static final TargetResolver FIVE = new TargetResolver(List.of("c", "a", "b", "d", "e"));
-    private static final TargetResolver WITH_CLIENT =
-            new TargetResolver(List.of("a", "b"), List.of("app"));
+    private static final TargetResolver WITH_CLIENT = new TargetResolver(List.of("a", "b"), List.of("app"));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-"""
+    @CsvSource(delimiter = ';', textBlock = """
 partition leader|rest, for 15s; partition c | a,b,d,e
 Partition a, b / c; partition a,b | c
 partition follower; partition a | b,c,d,e
@@ -32,10 +28,7 @@ dns-slow; dns-slow 2s
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-"""
+    @CsvSource(delimiter = ';', textBlock = """
 isolate a --one-way in; ba ca da ea
 isolate a --one-way out --clients; a(clients) ab ac ad ae
 delay a / b; ab ba
@@ -50,10 +43,7 @@ ring; ad ae bc be cb cd da dc ea eb
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-"""
+    @CsvSource(delimiter = ';', textBlock = """
 isolat a; did you mean 'isolate'?
 kill leder; did you mean 'leader'?
 kill; expected: kill NODES
@@ -87,8 +77,7 @@ partition all; would affect nothing
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"kill app", "isolate app,a", "partition a / app", "isolate app --clients"})
+    @ValueSource(strings = {"kill app", "isolate app,a", "partition a / app", "isolate app --clients"})
     void aClientTakesOnlyNetworkFaultsAndComesFirst(String written) {
         assertThatThrownBy(() -> WITH_CLIENT.fault(FaultSpec.parse(written), 1, 0))
                 .hasMessageContaining("comes first");

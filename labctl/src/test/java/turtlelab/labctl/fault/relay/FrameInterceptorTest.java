@@ -27,7 +27,8 @@ import turtlelab.common.labclock.LabClock;
 class FrameInterceptorTest {
     private static final RelayLink LINK = new RelayLink("a", "b");
     private static final byte[] MAGIC = {(byte) 0xa7, 'T', 'L', 'R', '1'};
-    private static final byte[] PING = ByteBuffer.allocate(17).putInt(9).put(8, (byte) 3).array();
+    private static final byte[] PING =
+            ByteBuffer.allocate(17).putInt(9).put(8, (byte) 3).array();
     private static final int VOTE = 2;
     private static final int APPEND = 4;
     private static final int HEARTBEAT = 7;
@@ -41,38 +42,33 @@ class FrameInterceptorTest {
 
     @BeforeEach
     void connect(@TempDir Path folder) throws IOException {
-        var time =
-                new Clock() {
-                    @Override
-                    public long nanos() {
-                        return nanos.get();
-                    }
+        var time = new Clock() {
+            @Override
+            public long nanos() {
+                return nanos.get();
+            }
 
-                    @Override
-                    public void pause(Duration length) throws InterruptedException {
-                        Clock.SYSTEM.pause(
-                                length); // called by the writer thread, which must not advance the
-                        // clock
-                    }
-                };
+            @Override
+            public void pause(Duration length) throws InterruptedException {
+                Clock.SYSTEM.pause(length); // called by the writer thread, which must not advance the
+                // clock
+            }
+        };
         clock = LabClock.open(folder.resolve("clock"), time);
-        holdQueue =
-                new MessageHoldQueue(
-                        clock, new TrafficObserver(time, () -> nanos.get() / 1_000_000));
-        var outlet =
-                new RelaySink() {
-                    @Override
-                    public void forward(ByteBuffer bytes) {
-                        var copy = new byte[bytes.remaining()];
-                        bytes.get(copy);
-                        arrived.writeBytes(copy);
-                    }
+        holdQueue = new MessageHoldQueue(clock, new TrafficObserver(time, () -> nanos.get() / 1_000_000));
+        var outlet = new RelaySink() {
+            @Override
+            public void forward(ByteBuffer bytes) {
+                var copy = new byte[bytes.remaining()];
+                bytes.get(copy);
+                arrived.writeBytes(copy);
+            }
 
-                    @Override
-                    public LinkFaults faults() {
-                        return faults;
-                    }
-                };
+            @Override
+            public LinkFaults faults() {
+                return faults;
+            }
+        };
         interceptor = new FrameInterceptor(outlet, () -> LINK, holdQueue);
     }
 
@@ -128,11 +124,7 @@ class FrameInterceptorTest {
             }
             awaitArrived(stream);
             assertThat(subscription.poll().messages())
-                    .extracting(
-                            MessageEvent::kind,
-                            MessageEvent::term,
-                            MessageEvent::index,
-                            MessageEvent::entries)
+                    .extracting(MessageEvent::kind, MessageEvent::term, MessageEvent::index, MessageEvent::entries)
                     .containsExactly(tuple("append", 3L, 9L, 1), tuple("vote", 3L, 9L, 0));
         }
     }
@@ -152,9 +144,7 @@ class FrameInterceptorTest {
                     .last()
                     .extracting(MessageEvent::kind)
                     .isEqualTo("vote");
-            assertThat(update.flows())
-                    .containsExactly(
-                            new TrafficObserver.Flow(LINK, Map.of("append", 100L), 10_000));
+            assertThat(update.flows()).containsExactly(new TrafficObserver.Flow(LINK, Map.of("append", 100L), 10_000));
         }
     }
 
@@ -218,7 +208,9 @@ class FrameInterceptorTest {
         send(message(VOTE, 1));
         awaitArrived(MAGIC, message(HEARTBEAT, 1));
         holdQueue.fastForward(Duration.ofSeconds(1), 0);
-        assertThat(clock.isFastForwarding()).as("nor does one begin that has missed it").isFalse();
+        assertThat(clock.isFastForwarding())
+                .as("nor does one begin that has missed it")
+                .isFalse();
     }
 
     @Test

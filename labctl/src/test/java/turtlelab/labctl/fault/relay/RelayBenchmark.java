@@ -24,19 +24,16 @@ final class RelayBenchmark {
         var anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var clock = Files.createTempFile("relay", ".clock");
         var holdQueue =
-                new MessageHoldQueue(
-                        LabClock.open(clock, Clock.SYSTEM),
-                        new TrafficObserver(Clock.SYSTEM, () -> 0));
+                new MessageHoldQueue(LabClock.open(clock, Clock.SYSTEM), new TrafficObserver(Clock.SYSTEM, () -> 0));
         Files.delete(clock);
         try (var echo = ServerSocketChannel.open().bind(anywhere);
                 var listener = ServerSocketChannel.open().bind(anywhere);
-                var _ =
-                        new Relay(
-                                listener,
-                                (InetSocketAddress) echo.getLocalAddress(),
-                                _ -> new RelayLink("a", "b"),
-                                new LinkFaultTable(Clock.SYSTEM, new SplittableRandom(1)),
-                                holdQueue)) {
+                var _ = new Relay(
+                        listener,
+                        (InetSocketAddress) echo.getLocalAddress(),
+                        _ -> new RelayLink("a", "b"),
+                        new LinkFaultTable(Clock.SYSTEM, new SplittableRandom(1)),
+                        holdQueue)) {
             double added = (medianTrip(echo, listener, 256) - medianTrip(echo, echo, 256)) / 2e6;
             System.out.printf(
                     "relay: adds %.3f ms each way, carries %.0f MB a second%n",
@@ -44,8 +41,8 @@ final class RelayBenchmark {
         }
     }
 
-    private static double medianTrip(
-            ServerSocketChannel echo, ServerSocketChannel listener, int size) throws IOException {
+    private static double medianTrip(ServerSocketChannel echo, ServerSocketChannel listener, int size)
+            throws IOException {
         var nanos = new long[TRIPS];
         var bytes = new byte[size];
         Thread.ofPlatform().daemon().start(() -> echoOne(echo));

@@ -10,8 +10,7 @@ class TrafficUpdateTest {
     private static final RelayLink FORWARD = new RelayLink("turtle1", "turtle2");
     private static final RelayLink BACK = new RelayLink("turtle2", "turtle1");
 
-    private final List<MessageEvent> passed =
-            List.of(passed(1, FORWARD), passed(2, BACK), passed(3, FORWARD));
+    private final List<MessageEvent> passed = List.of(passed(1, FORWARD), passed(2, BACK), passed(3, FORWARD));
 
     @Test
     void underLoadTheLatestMessageOfEachLinkIsShownAndAllAreCounted() {
@@ -38,7 +37,6 @@ class TrafficUpdateTest {
     }
 
     private static MessageEvent passed(long number, RelayLink link) {
-        return new MessageEvent(
-                number, link, "append", 2, number, 1, Map.of(), MessageEvent.Status.PASSED, 0, 0);
+        return new MessageEvent(number, link, "append", 2, number, 1, Map.of(), MessageEvent.Status.PASSED, 0, 0);
     }
 }

@@ -20,7 +20,8 @@ import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.TargetResolver;
 
 class ScriptCatalogTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private FaultScript saved(String text, Charset charset) throws IOException {
         Files.writeString(folder.resolve("s.yaml"), text, charset);
@@ -37,11 +38,7 @@ class ScriptCatalogTest {
         assertThat(plain.steps())
                 .extracting(FaultScript.Step::location)
                 .containsExactly("s.yaml:2", "s.yaml:3", "s.yaml:1");
-        var typed =
-                List.of(
-                        "- At 9 s: Heal # all",
-                        "\tat\u00A01s : “kill a, for 2s”",
-                        "at 1s:'pause b'  ");
+        var typed = List.of("- At 9 s: Heal # all", "\tat\u00A01s : “kill a, for 2s”", "at 1s:'pause b'  ");
         assertThat(saved(String.join("\r\n", typed), StandardCharsets.UTF_16)).isEqualTo(plain);
     }
 
@@ -53,8 +50,7 @@ class ScriptCatalogTest {
 
     @Test
     void aMisspeltNameLeadsToTheRightOne() {
-        assertThatThrownBy(() -> new ScriptCatalog(folder).script("splitbrain"))
-                .hasMessageContaining("'split-brain'");
+        assertThatThrownBy(() -> new ScriptCatalog(folder).script("splitbrain")).hasMessageContaining("'split-brain'");
     }
 
     @Test
@@ -92,15 +88,10 @@ class ScriptCatalogTest {
     @Test
     void randomFaultsEndWithAQuietPeriod() {
         for (int seed = 0; seed < 20; seed++) {
-            for (var step :
-                    new RandomScript(seed, Duration.ofSeconds(60), _ -> true).script().steps()) {
-                assertThat(
-                                step.at()
-                                        .plus(
-                                                step.spec()
-                                                        .orElseThrow()
-                                                        .duration()
-                                                        .orElse(Duration.ZERO)))
+            for (var step : new RandomScript(seed, Duration.ofSeconds(60), _ -> true)
+                    .script()
+                    .steps()) {
+                assertThat(step.at().plus(step.spec().orElseThrow().duration().orElse(Duration.ZERO)))
                         .isLessThanOrEqualTo(Duration.ofSeconds(45));
             }
         }
@@ -108,14 +99,12 @@ class ScriptCatalogTest {
 
     @Test
     void randomFaultsIncludeOutagesLongPausesAndChangesOfRoles() {
-        var text = IntStream.range(0, 20).mapToObj(it -> random(it).text()).toList().toString();
+        var text = IntStream.range(0, 20)
+                .mapToObj(it -> random(it).text())
+                .toList()
+                .toString();
         assertThat(text)
-                .contains(
-                        "kill all",
-                        "power-loss all",
-                        "pause leader, for 10s",
-                        "remove-member",
-                        "move-leader");
+                .contains("kill all", "power-loss all", "pause leader, for 10s", "remove-member", "move-leader");
     }
 
     @Test

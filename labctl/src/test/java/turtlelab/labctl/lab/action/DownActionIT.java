@@ -19,7 +19,9 @@ class DownActionIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private final RecordedProgress progress = new RecordedProgress();
     private LiveLab lab;
@@ -42,7 +44,6 @@ class DownActionIT {
         new DownAction(lab, progress, TIMEOUT).run();
         assertThat(progress.of("turtle1")).containsExactly("stopping", "stopped", "removed");
         assertThat(progress.of("turtle2")).containsExactly("not running", "removed");
-        assertThat(progress.of("turtle3"))
-                .containsExactly("stopping", "still running", "killed", "removed");
+        assertThat(progress.of("turtle3")).containsExactly("stopping", "still running", "killed", "removed");
     }
 }

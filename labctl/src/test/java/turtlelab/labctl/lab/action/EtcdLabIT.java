@@ -29,7 +29,9 @@ class EtcdLabIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private LiveLab lab;
 
     @BeforeEach
@@ -50,12 +52,8 @@ class EtcdLabIT {
     void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
         assertThat(new ClusterProbe(lab).probe().leader()).isPresent();
-        var second =
-                new AddNodeAction(
-                                lab,
-                                ProgressReporter.silent(),
-                                AddNodeAction.Options.learnerFirst(TIMEOUT))
-                        .run("turtle2");
+        var second = new AddNodeAction(lab, ProgressReporter.silent(), AddNodeAction.Options.learnerFirst(TIMEOUT))
+                .run("turtle2");
         assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
 
         var kill = new KillFault(lab, second);
@@ -63,8 +61,7 @@ class EtcdLabIT {
         assertThat(new ClusterProbe(lab).probe().reports())
                 .extracting(NodeReport::health)
                 .containsExactly(NodeHealth.UNHEALTHY, NodeHealth.STOPPED);
-        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1))
-                .run(List.of(kill.node()));
+        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
         assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
     }
 
@@ -75,7 +72,8 @@ class EtcdLabIT {
         var node = lab.lab().node("turtle3");
         var faults = new FaultInjector(lab, ProgressReporter.silent());
         faults.add(FaultSpec.parse("wipe turtle3"), true);
-        var leader = new ClusterProbe(lab).settle(TIMEOUT).leader().orElseThrow().node();
+        var leader =
+                new ClusterProbe(lab).settle(TIMEOUT).leader().orElseThrow().node();
         var changer = new MemberEditor(lab, lab.client(leader));
         changer.remove(changer.member(node).orElseThrow());
         var added = changer.add(node, false);

@@ -20,13 +20,13 @@ class EtcdSettingsIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void etcdStartsWithTheLabSettings() throws InterruptedException {
         var one = TestLabs.threeTurtles(86).withNodes(1);
-        var settings =
-                LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
+        var settings = LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
         var state = new LabFolder(folder.resolve(".lab"));
         var lab = LiveLab.on(one.withSettings(settings), state);
         try {

@@ -18,33 +18,29 @@ import turtlelab.labctl.render.ProgressReporter;
 /** Tests of the message for a daemon that exits after its unit has started. */
 class MachineStartIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
-    private AbstractThrowableAssert<?, ? extends Throwable> failure(String what, String text)
-            throws IOException {
+    private AbstractThrowableAssert<?, ? extends Throwable> failure(String what, String text) throws IOException {
         var driver = new FakeMachineDriver(folder);
         driver.answer("turtle1", what, text);
-        var lab =
-                new LiveLab(
-                        TestLabs.threeTurtles(159).withNodes(1).withEngine(Engine.TURTLED),
-                        new LabFolder(folder.resolve(".lab")),
-                        driver,
-                        TestLabs.surroundings(folder));
+        var lab = new LiveLab(
+                TestLabs.threeTurtles(159).withNodes(1).withEngine(Engine.TURTLED),
+                new LabFolder(folder.resolve(".lab")),
+                driver,
+                TestLabs.surroundings(folder));
         var start = new StartAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5));
         return assertThatThrownBy(() -> start.run(lab.lab().nodes()));
     }
 
     @Test
     void causeAndFixComeFirst() throws IOException {
-        var diagnosis =
-                """
+        var diagnosis = """
                 journal of turtled:
                   turtled.service: Failed with result 'oom-kill'.
                 fix: the machine ran out of memory: give it more
                 """;
-        failure("diagnosis", diagnosis)
-                .hasMessage(
-                        """
+        failure("diagnosis", diagnosis).hasMessage("""
                         turtle1 died right after its start: the machine ran out of memory
                           fix: give it more
                           journal of turtled:

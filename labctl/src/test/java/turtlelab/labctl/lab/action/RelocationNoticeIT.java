@@ -32,14 +32,15 @@ class RelocationNoticeIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
-    private static final String DAEMON =
-            """
+    private static final String DAEMON = """
             mkdir -p "$ETCD_DATA_DIR"
             echo started >>"$ETCD_DATA_DIR/keys"
             exec sleep 300
             """;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final List<LiveLab> labs = new ArrayList<>();
     private final RecordedProgress progress = new RecordedProgress();
     private Path old;
@@ -62,8 +63,7 @@ class RelocationNoticeIT {
         var hostContext = TestLabs.surroundings(folder);
         Files.writeString(folder.resolve("bin/etcd"), TestLabs.FAKE_ETCD + DAEMON);
         var driver = new LocalDriver(state.path());
-        var opened =
-                new LiveLab(TestLabs.threeTurtles(123).withNodes(1), state, driver, hostContext);
+        var opened = new LiveLab(TestLabs.threeTurtles(123).withNodes(1), state, driver, hostContext);
         labs.add(opened);
         return opened;
     }
@@ -81,7 +81,8 @@ class RelocationNoticeIT {
     }
 
     private static void await(BooleanSupplier what) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, what)).isTrue();
+        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, what))
+                .isTrue();
     }
 
     private static int lines(Path file) {
@@ -94,8 +95,7 @@ class RelocationNoticeIT {
 
     private LiveLab copy() throws IOException {
         var copy = folder.resolve("copy");
-        new LocalShell(TIMEOUT)
-                .expect(ShellCommand.of("cp", "-r", old.toString(), copy.toString()));
+        new LocalShell(TIMEOUT).expect(ShellCommand.of("cp", "-r", old.toString(), copy.toString()));
         return open(copy);
     }
 
@@ -112,9 +112,7 @@ class RelocationNoticeIT {
         launch(moved, 2);
         assertThat(old).doesNotExist();
         assertThat(progress.told())
-                .containsExactly(
-                        "this lab was moved from %s/.lab: it continues with its data here"
-                                .formatted(old));
+                .containsExactly("this lab was moved from %s/.lab: it continues with its data here".formatted(old));
         new RelocationNotice(moved, progress).print(List.of());
         assertThat(progress.told()).hasSize(1);
     }

@@ -20,8 +20,7 @@ import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests restoring a new lab with etcd's tool, replaced by a script that records its arguments. */
 class RestoreActionIT {
-    private static final String TOOL =
-            """
+    private static final String TOOL = """
             #!/bin/sh
             case "$*" in *"$(cat "$3")"*) echo "Error: no luck" >&2; exit 1 ;; esac
             for word; do
@@ -30,7 +29,9 @@ class RestoreActionIT {
             if [ "$2" = restore ]; then mkdir -p "$data/member" && echo "$*" >"$data/words"; fi
             """;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private LiveLab lab;
 
     @BeforeEach

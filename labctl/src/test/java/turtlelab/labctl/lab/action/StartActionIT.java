@@ -26,7 +26,9 @@ import turtlelab.labctl.render.ProgressReporter;
 
 class StartActionIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private final RecordedProgress progress = new RecordedProgress();
     private LiveLab lab;
@@ -57,8 +59,7 @@ class StartActionIT {
         provision("turtle1", "turtle3");
         assertThatThrownBy(() -> start(List.of("turtle1", "turtle3")))
                 .isInstanceOfSatisfying(
-                        LabException.class,
-                        e -> assertThat(e.kind()).isEqualTo(LabException.Kind.REFUSED))
+                        LabException.class, e -> assertThat(e.kind()).isEqualTo(LabException.Kind.REFUSED))
                 .hasMessageContaining("not provisioned yet: turtle2");
         assertThat(driver.running()).isEmpty();
     }
@@ -72,13 +73,11 @@ class StartActionIT {
             lastStamp = Math.max(lastStamp, driver.acts.lastIndexOf(stamp));
         }
         var afterTheLastStamp = driver.acts.subList(lastStamp, driver.acts.size());
-        assertThat(afterTheLastStamp)
-                .contains("launch turtle1", "launch turtle2", "launch turtle3");
+        assertThat(afterTheLastStamp).contains("launch turtle1", "launch turtle2", "launch turtle3");
     }
 
     @Test
-    void aMachineThatIsLostInTheMiddleLeavesNothingRunningThatDidNotRunBefore()
-            throws InterruptedException {
+    void aMachineThatIsLostInTheMiddleLeavesNothingRunningThatDidNotRunBefore() throws InterruptedException {
         provision("turtle1", "turtle2", "turtle3");
         lab.launch(lab.lab().node("turtle1"));
         driver.lost.add("turtle3");
@@ -150,9 +149,7 @@ class StartActionIT {
         start(List.of("turtle3"));
         assertThat(driver.running()).hasSize(1);
         assertThat(progress.told())
-                .contains(
-                        "1 of 3 members run; a quorum needs 2: start more for a leader to be"
-                                + " elected");
+                .contains("1 of 3 members run; a quorum needs 2: start more for a leader to be" + " elected");
     }
 
     /** As after {@code --force-new-cluster}: the lab has three nodes, the cluster one member. */
@@ -198,7 +195,8 @@ class StartActionIT {
         try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral("127.2.6.3"))) {
             assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
                     .hasMessageContaining("turtle2: 127.2.6.3:2380 is held by process")
-                    .hasMessageContaining("fix: stop it (kill " + ProcessHandle.current().pid());
+                    .hasMessageContaining(
+                            "fix: stop it (kill " + ProcessHandle.current().pid());
             assertThat(driver.running()).isEmpty();
             start(List.of("turtle1", "turtle3"));
         }
@@ -213,8 +211,7 @@ class StartActionIT {
         var patient = new HealthWaiter(lab, ProgressReporter.silent(), Duration.ofSeconds(5));
         assertThatThrownBy(() -> patient.await(lab.lab().nodes()))
                 .isInstanceOfSatisfying(
-                        LabException.class,
-                        e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNHEALTHY))
+                        LabException.class, e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNHEALTHY))
                 .hasMessageContaining("not healthy after 5 s")
                 .hasMessageContaining("turtle2: it is paused; its log: /nodes/turtle2");
     }
@@ -225,8 +222,7 @@ class StartActionIT {
         var fourth = NodeNumbering.next(lab.lab().nodes());
         lab.createJoining(fourth, "turtle1=http://x:1,turtle4=http://y:1");
         start(List.of("turtle4"));
-        assertThat(lab.conf(fourth).settings())
-                .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
+        assertThat(lab.conf(fourth).settings()).containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
         assertThat(lab.folder().recorded().orElseThrow().names()).endsWith("turtle3, turtle4");
     }
 }

@@ -20,7 +20,9 @@ import turtlelab.labctl.render.ProgressReporter;
 /** Tests an {@code up} that fails while creating nodes. */
 class UpActionIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private LiveLab lab;
 
@@ -36,10 +38,7 @@ class UpActionIT {
     }
 
     private void assertFails() {
-        assertThatThrownBy(
-                        () ->
-                                new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5))
-                                        .run())
+        assertThatThrownBy(() -> new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run())
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("no room");
         assertThat(driver.running()).isEmpty();

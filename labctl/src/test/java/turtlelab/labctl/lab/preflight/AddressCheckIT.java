@@ -20,7 +20,8 @@ import turtlelab.labctl.lab.LiveLab;
 class AddressCheckIT {
     private static final LoopbackAddresses MAC = new LoopbackAddresses(true, "127.0.0.1"::equals);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** The problems of a lab of stopped containers, whose record ends with these lines. */
     private List<Diagnostic> problems(String... lines) throws IOException {
@@ -30,14 +31,15 @@ class AddressCheckIT {
         var record = new ArrayList<>(List.of("lab12345678", docker.toString(), "user me"));
         record.addAll(List.of(lines));
         Files.write(state.path().resolve("containers"), record);
-        var lab =
-                new LiveLab(
-                        TestLabs.threeTurtles(158).withDriver(DockerDriver.NAME),
-                        state,
-                        new DockerDriver(state.path()),
-                        TestLabs.surroundings(folder));
+        var lab = new LiveLab(
+                TestLabs.threeTurtles(158).withDriver(DockerDriver.NAME),
+                state,
+                new DockerDriver(state.path()),
+                TestLabs.surroundings(folder));
         return new AddressCheck(lab, MAC)
-                .findings(lab.lab().nodes()).stream().filter(Diagnostic::isProblem).toList();
+                .findings(lab.lab().nodes()).stream()
+                        .filter(Diagnostic::isProblem)
+                        .toList();
     }
 
     @Test

@@ -24,23 +24,21 @@ class ConnectionOwnersTest {
 
     private final AtomicInteger scans = new AtomicInteger();
     private final List<Socket> clients = new ArrayList<>();
-    private final Clock stopped =
-            new Clock() {
-                @Override
-                public long nanos() {
-                    return 0;
-                }
+    private final Clock stopped = new Clock() {
+        @Override
+        public long nanos() {
+            return 0;
+        }
 
-                @Override
-                public void pause(Duration length) {}
-            };
-    private final ConnectionOwners owners =
-            new ConnectionOwners(
-                    () -> {
-                        scans.incrementAndGet();
-                        return List.of(PID);
-                    },
-                    stopped);
+        @Override
+        public void pause(Duration length) {}
+    };
+    private final ConnectionOwners owners = new ConnectionOwners(
+            () -> {
+                scans.incrementAndGet();
+                return List.of(PID);
+            },
+            stopped);
 
     @AfterEach
     void disconnect() throws IOException {
@@ -75,8 +73,7 @@ class ConnectionOwnersTest {
     }
 
     private Optional<Long> ownerOf(Socket client) {
-        return owners.find(
-                (InetSocketAddress) client.getLocalSocketAddress(),
-                (InetSocketAddress) client.getRemoteSocketAddress());
+        return owners.find((InetSocketAddress) client.getLocalSocketAddress(), (InetSocketAddress)
+                client.getRemoteSocketAddress());
     }
 }

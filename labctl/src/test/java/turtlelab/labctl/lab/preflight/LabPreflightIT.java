@@ -22,7 +22,9 @@ import turtlelab.labctl.lab.LiveLab;
 
 class LabPreflightIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private LiveLab lab;
 
     @BeforeEach
@@ -33,10 +35,7 @@ class LabPreflightIT {
     private LiveLab open(Path where) {
         var state = new LabFolder(where.resolve(".lab"));
         return new LiveLab(
-                TestLabs.threeTurtles(122),
-                state,
-                new LocalDriver(state.path()),
-                TestLabs.surroundings(folder));
+                TestLabs.threeTurtles(122), state, new LocalDriver(state.path()), TestLabs.surroundings(folder));
     }
 
     private void check() {
@@ -60,19 +59,16 @@ class LabPreflightIT {
             long pid = ProcessHandle.current().pid();
             assertThatThrownBy(this::check)
                     .isInstanceOfSatisfying(
-                            LabException.class,
-                            e -> assertThat(e.kind()).isEqualTo(LabException.Kind.REFUSED))
+                            LabException.class, e -> assertThat(e.kind()).isEqualTo(LabException.Kind.REFUSED))
                     .message()
-                    .matches(
-                            """
+                    .matches("""
                             nothing was started:
                               turtle1: 127.2.122.2:2379 is held by process %1$d \\(.*\\)
                               turtle1: 127.2.122.2:2380 is held by process %1$d \\(.*\\)
                                 fix: stop it \\(kill %1$d\\), or take a free seat .*
                               turtle3: data of another lab is in .*/.lab/turtle3/data
                                 fix: move it away, or remove it \\(rm -r .*data\\)\
-                            """
-                                    .formatted(pid));
+                            """.formatted(pid));
         }
         assertThat(folder.resolve(".lab/lab.json")).doesNotExist();
     }

@@ -14,10 +14,10 @@ import turtlelab.labctl.lab.Engine;
 /** Tests the memory check with a fake {@code /proc}. */
 class ResourceCheckTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
-    private Diagnostic memory(int totalMegabytes, int freeMegabytes, String heap)
-            throws IOException {
+    private Diagnostic memory(int totalMegabytes, int freeMegabytes, String heap) throws IOException {
         Files.writeString(
                 folder.resolve("meminfo"),
                 "MemTotal: %d kB%nMemAvailable: %d kB%nSwapTotal: 0 kB%nSwapFree: 0 kB%n"
@@ -29,8 +29,7 @@ class ResourceCheckTest {
     void heapsThatTogetherAreLargerThanTheMachineAreAProblem() throws IOException {
         var memory = memory(8000, 7000, "4g");
         assertThat(memory.isProblem()).isTrue();
-        assertThat(memory.what())
-                .isEqualTo("memory: 3 heaps of 4g are more than this machine has, 7.8 GB");
+        assertThat(memory.what()).isEqualTo("memory: 3 heaps of 4g are more than this machine has, 7.8 GB");
         assertThat(memory.fix()).contains("a smaller heap in lab.yaml");
         assertThat(memory(8000, 7000, "999999999999999999999g").isProblem()).isTrue();
     }

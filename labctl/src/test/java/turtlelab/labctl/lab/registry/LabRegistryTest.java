@@ -15,8 +15,11 @@ import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 
 class LabRegistryTest {
-    @TempDir Path shared;
-    @TempDir Path folder;
+    @TempDir
+    Path shared;
+
+    @TempDir
+    Path folder;
 
     private LabFolder recordedLab() {
         var state = new LabFolder(folder.resolve(".lab"));

@@ -34,13 +34,9 @@ class ClusterSplitTest {
     private final List<NodeReport> reports = new ArrayList<>();
     private final Map<NodeSpec, List<RemoteMember>> lists = new HashMap<>();
 
-    private void report(
-            NodeSpec node, long cluster, long id, long leader, long term, LongStream members) {
+    private void report(NodeSpec node, long cluster, long id, long leader, long term, LongStream members) {
         reports.add(
-                NodeReport.of(
-                        node,
-                        new NodeStatus(
-                                id, leader, term, 9, 9, 5, false, "3.5", false, false, cluster)));
+                NodeReport.of(node, new NodeStatus(id, leader, term, 9, 9, 5, false, "3.5", false, false, cluster)));
         lists.put(
                 node,
                 members.mapToObj(it -> new RemoteMember(it, "m", List.of(), List.of(), false))
@@ -48,8 +44,7 @@ class ClusterSplitTest {
     }
 
     private LabStatus status() {
-        return new LabStatus(
-                reports, ClusterSplit.find(reports, it -> lists.getOrDefault(it, List.of())));
+        return new LabStatus(reports, ClusterSplit.find(reports, it -> lists.getOrDefault(it, List.of())));
     }
 
     @ParameterizedTest
@@ -73,25 +68,17 @@ class ClusterSplitTest {
         }
     }
 
-    private void addCluster(
-            List<NodeSpec> nodes, int number, Likeness likeness, SplittableRandom random) {
-        long cluster =
-                switch (likeness) {
-                    case NOTHING -> 1 + number;
-                    case NO_CLUSTER_ID_IS_TOLD -> 0;
-                    case CLUSTER_ID, CLUSTER_ID_AND_TERM, ALL_IDS -> 1;
-                };
+    private void addCluster(List<NodeSpec> nodes, int number, Likeness likeness, SplittableRandom random) {
+        long cluster = switch (likeness) {
+            case NOTHING -> 1 + number;
+            case NO_CLUSTER_ID_IS_TOLD -> 0;
+            case CLUSTER_ID, CLUSTER_ID_AND_TERM, ALL_IDS -> 1;
+        };
         long firstId = likeness == Likeness.ALL_IDS ? 1 : 1 + 10 * number;
         long term = likeness == Likeness.CLUSTER_ID_AND_TERM ? 2 : 2 + number;
         long leader = firstId + random.nextInt(nodes.size());
         for (int i = 0; i < nodes.size(); i++) {
-            report(
-                    nodes.get(i),
-                    cluster,
-                    firstId + i,
-                    leader,
-                    term,
-                    LongStream.range(firstId, firstId + nodes.size()));
+            report(nodes.get(i), cluster, firstId + i, leader, term, LongStream.range(firstId, firstId + nodes.size()));
         }
     }
 
@@ -109,13 +96,7 @@ class ClusterSplitTest {
                 if (id <= minority) {
                     report(nodes.get(id - 1), 1, id, 1, 2, LongStream.rangeClosed(1, size));
                 } else {
-                    report(
-                            nodes.get(id - 1),
-                            1,
-                            id,
-                            size,
-                            3,
-                            LongStream.rangeClosed(1 + removed, size));
+                    report(nodes.get(id - 1), 1, id, size, 3, LongStream.rangeClosed(1 + removed, size));
                 }
             }
             assertThat(status().split()).as("seed %d", seed).isEmpty();
@@ -129,8 +110,7 @@ class ClusterSplitTest {
         report(nodes.get(0), 1, 1, 1, 2, LongStream.of(1, 2, 3));
         report(nodes.get(1), 1, 2, 1, 2, LongStream.of(1, 2, 3));
         report(nodes.get(2), 1, 2, 0, 2, LongStream.of(1, 2, 3));
-        assertThat(status().split().orElseThrow().cause())
-                .startsWith("turtle2, turtle3 have the same member ID, 2");
+        assertThat(status().split().orElseThrow().cause()).startsWith("turtle2, turtle3 have the same member ID, 2");
     }
 
     @Test

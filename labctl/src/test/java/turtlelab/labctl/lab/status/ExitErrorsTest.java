@@ -11,8 +11,7 @@ class ExitErrorsTest {
     private static final String HEAD = "2026-01-02T03:04:05.678Z [main] ";
     private static final String START = HEAD + "INFO NodeDaemon - turtled 0.2.0 (etcd API 3.5.30)";
     private static final String STOP = HEAD + "INFO NodeDaemon - stopped gracefully";
-    private static final String REMOVED =
-            "the member has been permanently removed from the cluster";
+    private static final String REMOVED = "the member has been permanently removed from the cluster";
 
     private static Optional<String> find(String... log) {
         return ExitErrors.find(List.of(log), true);
@@ -29,8 +28,7 @@ class ExitErrorsTest {
 
     @Test
     void bothLogFormatsOfEtcdAreRead() {
-        assertThat(find("2026-01-02 03:04:05.6 C | etcdmain: bind: in use"))
-                .contains("etcdmain: bind: in use");
+        assertThat(find("2026-01-02 03:04:05.6 C | etcdmain: bind: in use")).contains("etcdmain: bind: in use");
         var json = "{'level':'fatal','ts':'03:04:05','msg':'failed','error':'why'}";
         assertThat(find(json.replace('\'', '"'))).contains("failed: why");
         assertThat(find("panic: tocommit(9)", "", "goroutine 1")).contains("panic: tocommit(9)");
@@ -44,7 +42,9 @@ class ExitErrorsTest {
         assertThat(find(START, HEAD + "WARN Peer - lost", "java.io.IOException: reset", "\tat x"))
                 .isEmpty();
         assertThat(find(START, HEAD + "ERROR Node - " + REMOVED, START)).isEmpty();
-        assertThat(find(START, HEAD + "ERROR Api - a range could not be sent", STOP)).isEmpty();
-        assertThat(ExitErrors.find(List.of(START, "Stopped turtled.service."), false)).isEmpty();
+        assertThat(find(START, HEAD + "ERROR Api - a range could not be sent", STOP))
+                .isEmpty();
+        assertThat(ExitErrors.find(List.of(START, "Stopped turtled.service."), false))
+                .isEmpty();
     }
 }

@@ -18,7 +18,9 @@ import turtlelab.labctl.render.ProgressReporter;
 /** Tests the status of a cluster that is still starting, and of one that has lost members. */
 class LabStatusIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
     private LiveLab lab;
 
@@ -59,15 +61,13 @@ class LabStatusIT {
     void aNodeOfAnotherClusterIsUnhealthyRatherThanRemoved() throws InterruptedException {
         driver.remove(driver.id("127.2.120.4"));
         driver.complaints.put("turtle3", Integer.MAX_VALUE);
-        assertThat(new ClusterProbe(lab).probe().reports().getLast().health())
-                .isEqualTo(NodeHealth.REMOVED);
+        assertThat(new ClusterProbe(lab).probe().reports().getLast().health()).isEqualTo(NodeHealth.REMOVED);
 
         driver.strangers.add("turtle3");
         var labStatus = new ClusterProbe(lab).probe();
         var stranger = labStatus.reports().getLast();
         assertThat(stranger.health()).isEqualTo(NodeHealth.UNHEALTHY);
-        assertThat(stranger.reason())
-                .startsWith("it belongs to another cluster, bad, and turtle1 to c1");
+        assertThat(stranger.reason()).startsWith("it belongs to another cluster, bad, and turtle1 to c1");
         assertThat(stranger.needsIntervention()).isTrue();
         assertThat(labStatus.isHealthy()).isFalse();
     }

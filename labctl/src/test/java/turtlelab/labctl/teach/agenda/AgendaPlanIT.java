@@ -26,7 +26,8 @@ class AgendaPlanIT {
     private static final ProgramLocator PROGRAMS = ProgramLocator.ofThisMachine(Map.of());
     private static final long GB = 1_000_000_000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private AgendaPlan load(String items) throws IOException {
         Files.writeString(folder.resolve("a.yaml"), "title: <b>Day</b>\nitems: " + items);
@@ -42,20 +43,14 @@ class AgendaPlanIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '^',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
                     [{lesson: nothing}] | 'nothing', which is neither built in nor in its pack
                     [{lesson: quorum, break: 5}] | one of lesson, incident and break
                     [{lesson: quorum, engine: zk}] | 'zk' is not turtled, etcd or etcd@VERSION
                     [{lesson: ../x}] | is not a name
                     """)
     void aMistakeIsNamed(String items, String message) {
-        assertThatThrownBy(() -> load(items))
-                .isInstanceOf(LabException.class)
-                .hasMessageContaining(message);
+        assertThatThrownBy(() -> load(items)).isInstanceOf(LabException.class).hasMessageContaining(message);
     }
 
     @Test

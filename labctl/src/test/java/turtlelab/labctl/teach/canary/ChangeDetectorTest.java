@@ -16,10 +16,7 @@ class ChangeDetectorTest {
 
     private List<String> scrape(int puts, int txns, int alarms) {
         var line = RpcCounters.METRIC + "{grpc_code=\"OK\",grpc_method=\"%s\"} %d%n";
-        var metrics =
-                line.formatted("Put", puts)
-                        + line.formatted("Txn", txns)
-                        + line.formatted("Alarm", alarms);
+        var metrics = line.formatted("Put", puts) + line.formatted("Txn", txns) + line.formatted("Alarm", alarms);
         return detector.since(metrics, 0, 0).stream().map(ServedChange::verb).toList();
     }
 
@@ -47,10 +44,9 @@ class ChangeDetectorTest {
         }
         log.append(new ServedChange(200, 300, "turtle2", "defrag"));
         log.append(new ServedChange(200, 300, "turtle2", "put"));
-        var commands =
-                List.of(
-                        new CommandLog.Entry(110, 10, List.of("ctl", "put", "k", "v"), 0),
-                        new CommandLog.Entry(50, 900, List.of("replace", "turtle3"), 0));
+        var commands = List.of(
+                new CommandLog.Entry(110, 10, List.of("ctl", "put", "k", "v"), 0),
+                new CommandLog.Entry(50, 900, List.of("replace", "turtle3"), 0));
 
         assertThat(log.besides(commands))
                 .extracting(it -> it.verb() + " " + it.node())

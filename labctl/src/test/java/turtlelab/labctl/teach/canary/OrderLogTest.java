@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OrderLogTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void anOrderIsReadAsItWasWrittenAndAHalfWrittenOneIsSkipped() throws IOException {

@@ -28,7 +28,9 @@ import turtlelab.labctl.teach.lesson.LabReplacementGuard;
 
 /** Tests with nodes that respond but hold no keys, so no canary starts. */
 class IncidentSessionIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
@@ -52,8 +54,7 @@ class IncidentSessionIT {
 
     /** As version 0.1.1 stored it, without its texts and files. */
     private void open() {
-        var stored =
-                """
+        var stored = """
                 {"name":"amnesia","cast":{"node":"turtle3","other":"turtle1","url":""},\
                 "blind":false,"began":%d,"remarks":[]}\
                 """;
@@ -150,8 +151,7 @@ class IncidentSessionIT {
     @Test
     void aHiddenFaultIsInNoListAndIsHealedOnlyByItsKindAndNode() throws InterruptedException {
         var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
-        new FaultInjector(lab, ProgressReporter.silent())
-                .addHidden(FaultSpec.parse("kill turtle2"));
+        new FaultInjector(lab, ProgressReporter.silent()).addHidden(FaultSpec.parse("kill turtle2"));
         for (var line : List.of("status", "status --json", "fault list", "fault list --json")) {
             assertThat(labctl(line).out()).doesNotContain("kill");
         }
@@ -165,12 +165,10 @@ class IncidentSessionIT {
 
     @Test
     void aRefusedStartChangesNothing() {
-        for (var line :
-                List.of(
-                        "time-travel --engine etcd",
-                        "molasses --driver vagrant",
-                        "molasses --driver netns")) {
-            assertThat(labctl("incident start --replace " + line).exitCode()).as(line).isEqualTo(2);
+        for (var line : List.of("time-travel --engine etcd", "molasses --driver vagrant", "molasses --driver netns")) {
+            assertThat(labctl("incident start --replace " + line).exitCode())
+                    .as(line)
+                    .isEqualTo(2);
             assertThat(driver.running()).hasSize(3);
             assertThat(store().isOpen()).isFalse();
         }
@@ -189,8 +187,7 @@ class IncidentSessionIT {
     @Test
     void theLabOfALessonNeedsNoConsent() throws InterruptedException {
         var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
-        assertThatThrownBy(new LabReplacementGuard(lab)::requireExpendable)
-                .hasMessageContaining("--replace");
+        assertThatThrownBy(new LabReplacementGuard(lab)::requireExpendable).hasMessageContaining("--replace");
 
         lab.folder().save("lesson", "verdict");
 

@@ -25,30 +25,25 @@ class BuiltInLessonsTest {
     @Test
     void theLessonsAreBuiltInAndEachHasWhatANewcomerNeeds() {
         var lessonCatalog = BuiltInLessons.fromClassPath("lessons");
-        assertThat(lessonCatalog.names())
-                .startsWith("first-cluster")
-                .contains("at-three", "backup");
+        assertThat(lessonCatalog.names()).startsWith("first-cluster").contains("at-three", "backup");
         for (var rawLesson : lessonCatalog.sources()) {
             var lesson = rawLesson.parse();
-            var earlier =
-                    lessonCatalog.names().subList(0, lessonCatalog.names().indexOf(lesson.name()));
+            var earlier = lessonCatalog.names().subList(0, lessonCatalog.names().indexOf(lesson.name()));
             assertThat(lesson.after().stream().toList()).as(lesson.name()).isSubsetOf(earlier);
             assertThat(lesson.minutes()).isBetween(5, 20);
             assertThat(lesson.steps())
                     .as(lesson.name())
                     .anyMatch(step -> step.predict().isPresent())
                     .noneMatch(step -> step.hints().isEmpty())
-                    .noneMatch(step -> step.lines(LessonStep.Variant.ALTERNATIVE).isEmpty())
+                    .noneMatch(
+                            step -> step.lines(LessonStep.Variant.ALTERNATIVE).isEmpty())
                     .noneMatch(step -> step.lines(LessonStep.Variant.WRONG).isEmpty());
             assertThat(lesson.track()).as(lesson.name()).isNotEmpty();
-            assertThat(
-                            lesson.steps().stream()
-                                    .flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
+            assertThat(lesson.steps().stream().flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
                     .as("commands that the page can run")
                     .allMatch(it -> LessonLineParser.ofText(it).isPresent());
-            assertThat(
-                            Stream.of(CheckKeyword.RAN, CheckKeyword.READ, CheckKeyword.WRITE)
-                                    .flatMap(it -> lesson.values(it).stream()))
+            assertThat(Stream.of(CheckKeyword.RAN, CheckKeyword.READ, CheckKeyword.WRITE)
+                            .flatMap(it -> lesson.values(it).stream()))
                     .as("typed commands that %s grades", lesson.name())
                     .isSubsetOf("check");
         }
@@ -58,8 +53,7 @@ class BuiltInLessonsTest {
     void theyAreFoundInAJarThatListsNoFolders(@TempDir Path folder) throws IOException {
         var jar = folder.resolve("a b.jar");
         try (var zip = new ZipOutputStream(Files.newOutputStream(jar), UTF_8)) {
-            for (var name :
-                    List.of("x/README.md", "x/01-one/lesson.yaml", "y/02-two/lesson.yaml")) {
+            for (var name : List.of("x/README.md", "x/01-one/lesson.yaml", "y/02-two/lesson.yaml")) {
                 zip.putNextEntry(new ZipEntry(name));
             }
         }
@@ -69,37 +63,28 @@ class BuiltInLessonsTest {
 
     @Test
     void eachTrackHasALessonThatShowsNoCommand() {
-        var lessons =
-                BuiltInLessons.fromClassPath("lessons").sources().stream()
-                        .map(RawLesson::parse)
-                        .toList();
+        var lessons = BuiltInLessons.fromClassPath("lessons").sources().stream()
+                .map(RawLesson::parse)
+                .toList();
 
-        assertThat(
-                        lessons.stream()
-                                .filter(
-                                        it ->
-                                                it.steps().stream()
-                                                        .allMatch(
-                                                                step ->
-                                                                        LessonMarkdown.commands(
-                                                                                        step.text())
-                                                                                .isEmpty()))
-                                .map(Lesson::track))
+        assertThat(lessons.stream()
+                        .filter(it -> it.steps().stream()
+                                .allMatch(step ->
+                                        LessonMarkdown.commands(step.text()).isEmpty()))
+                        .map(Lesson::track))
                 .containsAll(lessons.stream().map(Lesson::track).toList());
     }
 
     @Test
     void eachSafetyRuleHasAChallengeWhoseMovesAreRepeated() {
-        var challenges =
-                BuiltInLessons.fromClassPath("lessons").sources().stream()
-                        .map(RawLesson::parse)
-                        .filter(it -> it.steps().getLast().repeatsMoves())
-                        .toList();
+        var challenges = BuiltInLessons.fromClassPath("lessons").sources().stream()
+                .map(RawLesson::parse)
+                .filter(it -> it.steps().getLast().repeatsMoves())
+                .toList();
 
         assertThat(challenges)
                 .map(it -> it.lessonSetup().ruleOff().orElseThrow())
                 .containsExactly(SafetyRule.values());
-        assertThat(challenges)
-                .allMatch(it -> it.startOf(2).ruleOff().isEmpty() && it.firstToReplay(2) == 1);
+        assertThat(challenges).allMatch(it -> it.startOf(2).ruleOff().isEmpty() && it.firstToReplay(2) == 1);
     }
 }

@@ -20,9 +20,7 @@ class LessonCompatibilityTest {
         var files = new HashMap<String, String>();
         try (var zip = new ZipFile("src/test/resources/compatibility/77229422-lessons.zip")) {
             for (var entry : Collections.list(zip.entries())) {
-                files.put(
-                        entry.getName(),
-                        new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
+                files.put(entry.getName(), new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
             }
         }
         assertThat(LessonCatalog.of("0.1.1", files).sources())

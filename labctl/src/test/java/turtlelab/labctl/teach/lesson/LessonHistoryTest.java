@@ -13,8 +13,7 @@ import turtlelab.classroom.lesson.check.ObservedLab;
 class LessonHistoryTest {
     @Test
     void aHistoryWithoutFactsAndRequestsIsRead(@TempDir Path folder) throws IOException {
-        var line =
-                """
+        var line = """
                 {"at":5,"call":{"words":[],"exit":0,"said":"","at":""},"scene":{"nodes":[],\
                 "leader":"","members":[],"clusters":0,"faults":[],"keys":{},"writeMillis":-1}}
                 """;

@@ -23,8 +23,8 @@ class LessonSourceTest {
                         new LessonTarget(EngineChoice.TURTLED, false),
                         LessonProgress.begin("backup", 15, 3, 0));
 
-        var event =
-                (LabEvent.Lesson) new LessonSource(folder, Optional::empty).poll().orElseThrow();
+        var event = (LabEvent.Lesson)
+                new LessonSource(folder, Optional::empty).poll().orElseThrow();
 
         assertThat(event.text()).doesNotContain("TURTLE1").contains("Setting up");
         assertThat(event.controls().orElseThrow().commands()).isEmpty();

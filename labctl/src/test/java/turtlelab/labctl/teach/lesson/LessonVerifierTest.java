@@ -18,21 +18,17 @@ class LessonVerifierTest {
     /** Verifies a lesson whose checks exit with these codes, in order. */
     private Optional<String> findDefect(Integer... checks) {
         var codes = new ArrayDeque<>(List.of(checks));
-        Function<List<String>, LessonHost.CommandResult> labctl =
-                words -> {
-                    verbs.add(
-                            words.contains("solve")
-                                    ? words.getLast().replace("--variant=", "")
-                                    : words.get(1));
-                    return new LessonHost.CommandResult(
-                            words.contains("check") ? codes.remove() : 0, "{}");
-                };
+        Function<List<String>, LessonHost.CommandResult> labctl = words -> {
+            verbs.add(words.contains("solve") ? words.getLast().replace("--variant=", "") : words.get(1));
+            return new LessonHost.CommandResult(words.contains("check") ? codes.remove() : 0, "{}");
+        };
         return new LessonVerifier(labctl, _ -> {}, _ -> {}).findDefect(lesson, List.of("locks"));
     }
 
     @Test
     void eachStepIsPlayedWithAllThreeVariants() {
-        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 7, 7, 0, 7, 7, 0, 7, 7, 0)).isEmpty();
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 7, 7, 0, 7, 7, 0, 7, 7, 0))
+                .isEmpty();
         assertThat(verbs)
                 .startsWith("start", "check", "solve", "check", "next")
                 .containsSubsequence("reset", "wrong", "undo", "alternative")
@@ -41,8 +37,7 @@ class LessonVerifierTest {
 
     @Test
     void anAcceptedWrongAttemptIsFound() {
-        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 0))
-                .contains("'take' accepts its wrong attempt");
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 0)).contains("'take' accepts its wrong attempt");
     }
 
     @Test

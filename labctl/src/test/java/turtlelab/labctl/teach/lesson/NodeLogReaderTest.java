@@ -11,39 +11,27 @@ import turtlelab.labctl.lab.LogCursor;
 
 class NodeLogReaderTest {
     private static String stats(int time, String method, int size, String content) {
-        return Json.write(
-                Map.of(
-                        "msg",
-                        "request stats",
-                        "start time",
-                        "0" + time,
-                        "response type",
-                        "/etcdserverpb.KV/" + method,
-                        "response size",
-                        size,
-                        "request content",
-                        content));
+        return Json.write(Map.of(
+                "msg",
+                "request stats",
+                "start time",
+                "0" + time,
+                "response type",
+                "/etcdserverpb.KV/" + method,
+                "response size",
+                size,
+                "request content",
+                content));
     }
 
     @Test
     void requestsOfAllNodesAreOrderedByArrivalWithoutProbesAndPartialLines() {
-        var lines =
-                new NodeLogReader.NewLines(
-                        Map.of(
-                                "a",
-                                        List.of(
-                                                stats(3, "Range", 28, "x"),
-                                                stats(4, "Status", -1, ""),
-                                                "request stats {\"sta"),
-                                "b",
-                                        List.of(
-                                                "DEBUG " + stats(1, "Put", 0, "y"),
-                                                stats(2, "Range", 28, "x limit:1000003 "))));
+        var lines = new NodeLogReader.NewLines(Map.of(
+                "a", List.of(stats(3, "Range", 28, "x"), stats(4, "Status", -1, ""), "request stats {\"sta"),
+                "b", List.of("DEBUG " + stats(1, "Put", 0, "y"), stats(2, "Range", 28, "x limit:1000003 "))));
 
         assertThat(lines.requests())
-                .containsExactly(
-                        new ServedRequest("b", "Put", false, "y"),
-                        new ServedRequest("a", "Range", true, "x"));
+                .containsExactly(new ServedRequest("b", "Put", false, "y"), new ServedRequest("a", "Range", true, "x"));
     }
 
     @Test

@@ -24,8 +24,7 @@ class LabActionExecutorTest {
     private final EventJournal journal =
             new EventJournal(InstantSource.system(), new RecordingClock(), Duration.ZERO, _ -> {});
     private final List<String> ran = new ArrayList<>();
-    private final LabActionExecutor executor =
-            new LabActionExecutor(journal, name -> "http://" + name, this::run);
+    private final LabActionExecutor executor = new LabActionExecutor(journal, name -> "http://" + name, this::run);
 
     private LabActionExecutor.RunResult run(List<String> args) {
         ran.add(String.join(" ", args));
@@ -38,15 +37,12 @@ class LabActionExecutorTest {
     void threeTurtlesOfWhichTheFirstLeads() {
         var names = List.of("t1", "t2", "t3");
         journal.publish(new LabEvent.Lab("turtled", "local", names));
-        journal.publish(
-                new LabEvent.Members(
-                        names.stream()
-                                .map(it -> new LabEvent.Member("a" + it, it, false, true))
-                                .toList()));
+        journal.publish(new LabEvent.Members(names.stream()
+                .map(it -> new LabEvent.Member("a" + it, it, false, true))
+                .toList()));
         for (var name : names) {
             var raftRole = name.equals("t1") ? RaftRole.LEADER : RaftRole.FOLLOWER;
-            journal.publish(
-                    new LabEvent.Role(name, raftRole, 2, Optional.of("t1"), Optional.empty()));
+            journal.publish(new LabEvent.Role(name, raftRole, 2, Optional.of("t1"), Optional.empty()));
             journal.publish(new LabEvent.Node(name, Health.HEALTHY, ""));
         }
     }
@@ -84,11 +80,9 @@ class LabActionExecutorTest {
 
     @Test
     void aRemovedTurtleIsNotPromisedToComeBack() {
-        journal.publish(
-                new LabEvent.Members(List.of(new LabEvent.Member("at1", "t1", false, true))));
+        journal.publish(new LabEvent.Members(List.of(new LabEvent.Member("at1", "t1", false, true))));
 
-        assertThat(whatIf(LabAction.Type.START, "t2").sentence())
-                .contains("not a member", "labctl replace t2");
+        assertThat(whatIf(LabAction.Type.START, "t2").sentence()).contains("not a member", "labctl replace t2");
         assertThat(whatIf(LabAction.Type.START, "t1").sentence()).contains("rejoins");
     }
 
@@ -101,8 +95,7 @@ class LabActionExecutorTest {
 
     @Test
     void aGetThatFindsNothingSaysSo() throws InterruptedException {
-        assertThat(message(0, "", LabAction.Type.GET, "t1", "k"))
-                .isEqualTo("There is no such key.");
+        assertThat(message(0, "", LabAction.Type.GET, "t1", "k")).isEqualTo("There is no such key.");
         assertThat(message(0, "k\nv\n", LabAction.Type.GET, "t1", "k")).isEqualTo("k\nv");
     }
 
@@ -110,18 +103,14 @@ class LabActionExecutorTest {
     void anUnmetStepIsNotRepeatedBelowTheLesson() throws InterruptedException {
         var printed = "Your teacher says: Lunch\nfirst-cluster, step 1 of 4: alone. Not yet: …";
 
-        assertThat(message(7, printed, LabAction.Type.LESSON_CHECK))
-                .isEqualTo("This step is not done yet.");
+        assertThat(message(7, printed, LabAction.Type.LESSON_CHECK)).isEqualTo("This step is not done yet.");
         assertThat(message(7, printed, LabAction.Type.LESSON_NEXT)).endsWith("press Next again.");
         assertThat(message(2, "no lesson", LabAction.Type.LESSON_CHECK)).isEqualTo("no lesson");
     }
 
     private String message(int exitCode, String printed, LabAction.Type type, String... args)
             throws InterruptedException {
-        return new LabActionExecutor(
-                        journal,
-                        name -> name,
-                        _ -> new LabActionExecutor.RunResult(exitCode, printed))
+        return new LabActionExecutor(journal, name -> name, _ -> new LabActionExecutor.RunResult(exitCode, printed))
                 .perform(new LabAction(type, List.of(args)), Optional.empty())
                 .said();
     }
@@ -134,9 +123,7 @@ class LabActionExecutorTest {
 
     @Test
     void aNameThatIsNoNodeRunsNothing() throws InterruptedException {
-        var outcome =
-                executor.perform(
-                        new LabAction(LabAction.Type.ISOLATE, List.of("all")), Optional.empty());
+        var outcome = executor.perform(new LabAction(LabAction.Type.ISOLATE, List.of("all")), Optional.empty());
 
         assertThat(outcome.said()).isEqualTo("the lab has no node all");
         assertThat(ran).isEmpty();
@@ -147,9 +134,7 @@ class LabActionExecutorTest {
         var labAction = new LabAction(LabAction.Type.ISOLATE, List.of("t2"));
 
         assertThat(executor.perform(labAction, Optional.of("yes")))
-                .isEqualTo(
-                        new ActionExecutor.Outcome(
-                                "labctl fault add isolate t2", Status.REFUSED, GUARD));
+                .isEqualTo(new ActionExecutor.Outcome("labctl fault add isolate t2", Status.REFUSED, GUARD));
         assertThat(ran).noneMatch(it -> it.contains("--force"));
         assertThat(executor.perform(labAction, Optional.of(GUARD)).ending()).isEqualTo(Status.DONE);
         assertThat(ran).endsWith("fault add isolate t2 --force");
@@ -158,13 +143,10 @@ class LabActionExecutorTest {
     @Test
     void aLabIsReplacedOnlyAfterItsWarningIsConfirmed() throws InterruptedException {
         var warning = "it may hold your keys: pass --replace";
-        var guarded =
-                new LabActionExecutor(
-                        journal,
-                        name -> name,
-                        args ->
-                                new LabActionExecutor.RunResult(
-                                        args.contains("--replace") ? 0 : 2, warning));
+        var guarded = new LabActionExecutor(
+                journal,
+                name -> name,
+                args -> new LabActionExecutor.RunResult(args.contains("--replace") ? 0 : 2, warning));
         var start = new LabAction(LabAction.Type.LESSON_START_ETCD, List.of("quota"));
 
         assertThat(guarded.perform(start, Optional.empty()).ending()).isEqualTo(Status.REFUSED);
@@ -184,8 +166,7 @@ class LabActionExecutorTest {
 
     @Test
     void anAnswerIsNeverParsedAsAnOption() {
-        assertThat(whatIf(LabAction.Type.LESSON_ANSWER, "--seat=1").command())
-                .startsWith("labctl lesson answer -- ");
+        assertThat(whatIf(LabAction.Type.LESSON_ANSWER, "--seat=1").command()).startsWith("labctl lesson answer -- ");
     }
 
     @Test

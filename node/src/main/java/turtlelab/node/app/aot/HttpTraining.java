@@ -63,10 +63,9 @@ final class HttpTraining implements AutoCloseable {
         expect(post(url + "/v3/cluster/member/list", "{}"));
         expect(request(url + "/v2/keys/key?value=1").PUT(BodyPublishers.noBody()));
         expect(request(url + "/v2/keys/key"));
-        expect(
-                request(url + "/v2/keys/key")
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .PUT(BodyPublishers.ofString(FORM)));
+        expect(request(url + "/v2/keys/key")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(BodyPublishers.ofString(FORM)));
         expect(post(url + "/v3/kv/put", JSON_PUT));
         expect(post(url + "/v3/kv/range", JSON_GET));
         expect(request(url + "/v2/members"));

@@ -18,9 +18,7 @@ public record TlsTraining(Path folder, String url) {
     /** Writes the files; returns the flags that name them. */
     public List<String> flags() {
         var end = Instant.now().plus(Duration.ofDays(1));
-        var ca =
-                CertificateIssuer.createCa(
-                        new CertificateIssuer.Request("rehearsal", "ca", List.of(), end));
+        var ca = CertificateIssuer.createCa(new CertificateIssuer.Request("rehearsal", "ca", List.of(), end));
         var issuer = new CertificateIssuer(ca);
         ca.write(folder.resolve("ca"), folder.resolve("ca.key"));
         issuer.issue(

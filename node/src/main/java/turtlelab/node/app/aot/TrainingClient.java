@@ -30,21 +30,18 @@ public final class TrainingClient {
     }
 
     /** Sends requests to the nodes at these URLs; fails on an error response. */
-    public static void call(Scope scope, List<String> urls)
-            throws IOException, InterruptedException {
+    public static void call(Scope scope, List<String> urls) throws IOException, InterruptedException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var argv =
-                new ArrayList<>(
-                        List.of(
-                                java,
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                TrainingClient.class.getName(),
-                                scope.name()));
+        var argv = new ArrayList<>(List.of(
+                java,
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                System.getProperty("java.class.path"),
+                TrainingClient.class.getName(),
+                scope.name()));
         argv.addAll(urls);
         var process = new ProcessBuilder(argv).inheritIO().start();
         try {
@@ -52,8 +49,7 @@ public final class TrainingClient {
                 throw new IOException("the training client did not finish within " + TIMEOUT);
             }
             if (process.exitValue() != 0) {
-                throw new IOException(
-                        "the training client exited with status " + process.exitValue());
+                throw new IOException("the training client exited with status " + process.exitValue());
             }
         } finally {
             process.destroyForcibly();

@@ -53,8 +53,7 @@ public final class AutoClusterHost implements AutoCloseable {
     private String lastWarning = "";
     private int absences;
 
-    private AutoClusterHost(
-            HostConfig config, ServerLauncher serverLauncher, HostStateFile stateFile) {
+    private AutoClusterHost(HostConfig config, ServerLauncher serverLauncher, HostStateFile stateFile) {
         this.config = config;
         this.serverLauncher = serverLauncher;
         this.stateFile = stateFile;
@@ -65,8 +64,7 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /** A host that does not run yet. */
-    public static AutoClusterHost of(HostConfig config, ServerLauncher serverLauncher)
-            throws IOException {
+    public static AutoClusterHost of(HostConfig config, ServerLauncher serverLauncher) throws IOException {
         return new AutoClusterHost(config, serverLauncher, HostStateFile.open(config.directory()));
     }
 
@@ -161,13 +159,11 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     private GatewayCluster clusterAt(List<String> urls) throws IOException {
-        return new GatewayCluster(
-                ClientConfig.of(urls, REQUEST_TIMEOUT).with(serverLauncher.credentials()));
+        return new GatewayCluster(ClientConfig.of(urls, REQUEST_TIMEOUT).with(serverLauncher.credentials()));
     }
 
     /** Uses the voters as endpoints, its own first; a learner rejects linearizable reads. */
-    private void updateEndpoints(List<RemoteMember> members)
-            throws IOException, LoopbackUrlException {
+    private void updateEndpoints(List<RemoteMember> members) throws IOException, LoopbackUrlException {
         refuseLoopback(members);
         var urls = new LinkedHashSet<String>();
         var own = own(members).filter(it -> !it.learner());
@@ -192,8 +188,7 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /** Only the bootstrapping host records its own nomination and the desired cluster size. */
-    private void recordBootstrap(RemoteKeySpace keys, List<RemoteMember> members)
-            throws IOException, GatewayException {
+    private void recordBootstrap(RemoteKeySpace keys, List<RemoteMember> members) throws IOException, GatewayException {
         var alone = server != null && members.size() == 1 && own(members).isPresent();
         if (alone && keys.get(AutoClusterKeys.NOMINATED + config.name()).isEmpty()) {
             var size = "" + config.idealSize();
@@ -228,20 +223,20 @@ public final class AutoClusterHost implements AutoCloseable {
                 retire(server);
             }
         } else if (own.isPresent() && !own.get().started()) {
-            LOG.info("{} is nominated as {}: starting its server", config.name(), own.get().hex());
+            LOG.info(
+                    "{} is nominated as {}: starting its server",
+                    config.name(),
+                    own.get().hex());
             start(members);
         }
     }
 
     /** A failed start is retried until the start lease expires; then another host is nominated. */
     private void start(List<RemoteMember> members) throws Exception {
-        serverLauncher
-                .archiveData()
-                .ifPresent(path -> LOG.info("moved the old data directory to {}", path));
-        var list =
-                members.stream()
-                        .map(it -> it.entry(isOwn(it) ? config.name() : it.hex()))
-                        .collect(Collectors.joining(","));
+        serverLauncher.archiveData().ifPresent(path -> LOG.info("moved the old data directory to {}", path));
+        var list = members.stream()
+                .map(it -> it.entry(isOwn(it) ? config.name() : it.hex()))
+                .collect(Collectors.joining(","));
         try {
             server = serverLauncher.start(new StartMode.Joining(list));
         } catch (InterruptedException e) {
@@ -263,9 +258,7 @@ public final class AutoClusterHost implements AutoCloseable {
         server = null;
         absences = 0;
         close(old);
-        serverLauncher
-                .archiveData()
-                .ifPresent(path -> LOG.info("moved the data directory to {}", path));
+        serverLauncher.archiveData().ifPresent(path -> LOG.info("moved the data directory to {}", path));
     }
 
     private static void close(@Nullable Server server) throws Exception {

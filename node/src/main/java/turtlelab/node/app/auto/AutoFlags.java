@@ -54,21 +54,13 @@ public final class AutoFlags {
     private static HostConfig host(FlagSettings settings) throws ConfigException {
         if (!settings.bool("enable-grpc-gateway")) {
             throw ConfigException.refused(
-                    "hosts of an automatic cluster need the gateway: leave out"
-                            + " --enable-grpc-gateway=false");
+                    "hosts of an automatic cluster need the gateway: leave out" + " --enable-grpc-gateway=false");
         }
-        for (var flag :
-                List.of(
-                        "initial-cluster",
-                        "discovery",
-                        "discovery-srv",
-                        "discovery-endpoints",
-                        "join-strategy",
-                        "wal-dir")) {
+        for (var flag : List.of(
+                "initial-cluster", "discovery", "discovery-srv", "discovery-endpoints", "join-strategy", "wal-dir")) {
             if (settings.isGiven(flag)) {
                 throw ConfigException.refused(
-                        "--%s cannot be combined with automatic clustering: choose one"
-                                .formatted(flag));
+                        "--%s cannot be combined with automatic clustering: choose one".formatted(flag));
             }
         }
         var name = name(settings);
@@ -97,16 +89,14 @@ public final class AutoFlags {
     }
 
     private static String name(FlagSettings settings) throws ConfigException {
-        var name =
-                Stream.of("hostname", "name")
-                        .filter(settings::isGiven)
-                        .map(settings::text)
-                        .findFirst()
-                        .orElseGet(AutoFlags::localHostname);
+        var name = Stream.of("hostname", "name")
+                .filter(settings::isGiven)
+                .map(settings::text)
+                .findFirst()
+                .orElseGet(AutoFlags::localHostname);
         if (name.equals(AutoClusterKeys.RESERVED_NAME) || !name.matches("[A-Za-z0-9._-]{1,253}")) {
-            throw ConfigException.refused(
-                    "--hostname \"%s\" cannot be used: letters, digits, dots and dashes, not %s"
-                            .formatted(name, AutoClusterKeys.RESERVED_NAME));
+            throw ConfigException.refused("--hostname \"%s\" cannot be used: letters, digits, dots and dashes, not %s"
+                    .formatted(name, AutoClusterKeys.RESERVED_NAME));
         }
         return name;
     }
@@ -128,15 +118,12 @@ public final class AutoFlags {
             client = List.of(DEFAULT_CLIENT_URL);
         }
         if (peer.isEmpty()) {
-            peer.add(
-                    client.equals(List.of(DEFAULT_CLIENT_URL))
-                            ? DEFAULT_PEER_URL
-                            : nextPort(client.getFirst()));
+            peer.add(client.equals(List.of(DEFAULT_CLIENT_URL)) ? DEFAULT_PEER_URL : nextPort(client.getFirst()));
         }
         if (!Collections.disjoint(client, peer)) {
-            throw ConfigException.refused(
-                    "--client-urls and --server-urls both have %s: give each a port of its own"
-                            .formatted(peer.stream().filter(client::contains).findFirst().get()));
+            throw ConfigException.refused("--client-urls and --server-urls both have %s: give each a port of its own"
+                    .formatted(
+                            peer.stream().filter(client::contains).findFirst().get()));
         }
         return new HostConfig.Addresses(client, peer);
     }
@@ -155,8 +142,7 @@ public final class AutoFlags {
         try {
             return urls.isEmpty() ? urls : UrlSet.of(urls).texts();
         } catch (IllegalArgumentException e) {
-            throw ConfigException.refused(
-                    "--%s: %s; use http://HOST:PORT".formatted(flag, e.getMessage()));
+            throw ConfigException.refused("--%s: %s; use http://HOST:PORT".formatted(flag, e.getMessage()));
         }
     }
 
@@ -175,18 +161,11 @@ public final class AutoFlags {
         if (minSize < 1 || minSize > IdealSize.MAX_SIZE) {
             throw ConfigException.refused("--min-size: use 1 to " + IdealSize.MAX_SIZE);
         }
-        var dead =
-                settings.isGiven("dead-after")
-                        ? settings.duration("dead-after")
-                        : settings.duration("auto-lease");
+        var dead = settings.isGiven("dead-after") ? settings.duration("dead-after") : settings.duration("auto-lease");
         return new ReconcilePolicy(
                 MemberChooser.parse(chooser)
-                        .orElseThrow(
-                                () ->
-                                        ConfigException.refused(
-                                                "--chooser %s: use one of %s"
-                                                        .formatted(
-                                                                chooser, MemberChooser.labels()))),
+                        .orElseThrow(() -> ConfigException.refused(
+                                "--chooser %s: use one of %s".formatted(chooser, MemberChooser.labels()))),
                 (int) minSize,
                 election.multipliedBy(2),
                 settings.duration("auto-settle"),

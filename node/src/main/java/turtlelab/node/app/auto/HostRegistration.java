@@ -33,10 +33,8 @@ final class HostRegistration {
         private static final long serialVersionUID = 1;
 
         NameTakenException(String name) {
-            super(
-                    "the name %s is in use by another host of this cluster: give each its own"
-                                    .formatted(name)
-                            + " --hostname");
+            super("the name %s is in use by another host of this cluster: give each its own".formatted(name)
+                    + " --hostname");
         }
     }
 
@@ -45,8 +43,7 @@ final class HostRegistration {
      *
      * @param offers whether the host currently offers to be a member
      */
-    void register(RemoteKeySpace keys, boolean offers)
-            throws IOException, GatewayException, NameTakenException {
+    void register(RemoteKeySpace keys, boolean offers) throws IOException, GatewayException, NameTakenException {
         if (lease == 0 || (leaseSuspect && !keys.keepAlive(lease))) {
             lease = keys.grant(config.lease().toSeconds());
             claimed = false;
@@ -66,8 +63,7 @@ final class HostRegistration {
     }
 
     /** The host ID is persistent, so a host that was killed reclaims its own name at once. */
-    private void claim(RemoteKeySpace keys)
-            throws IOException, GatewayException, NameTakenException {
+    private void claim(RemoteKeySpace keys) throws IOException, GatewayException, NameTakenException {
         var key = AutoClusterKeys.NAME + config.name();
         if (!keys.create(key, hostId, lease)) {
             lease = 0;

@@ -31,9 +31,7 @@ final class HostStateFile {
         var json = Json.read(Files.exists(file) ? Files.readString(file) : "{}");
         var hostId = json.path("mark").asText();
         return new HostStateFile(
-                file,
-                hostId.isEmpty() ? UUID.randomUUID().toString() : hostId,
-                Json.texts(json.path("endpoints")));
+                file, hostId.isEmpty() ? UUID.randomUUID().toString() : hostId, Json.texts(json.path("endpoints")));
     }
 
     String hostId() {
@@ -53,10 +51,6 @@ final class HostStateFile {
         var text = Json.write(Map.of("mark", hostId, "endpoints", new ArrayList<>(now)));
         var temporary = file.resolveSibling("host.json.tmp");
         Files.writeString(temporary, text);
-        Files.move(
-                temporary,
-                file,
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -10,16 +10,15 @@ import turtlelab.common.flags.NodeFlag;
 /** The mapping of mgmt's variables to ours; a flag or our own variable overrides them. */
 public final class MgmtEnvironment {
     private static final String PREFIX = "MGMT_";
-    private static final List<String> FLAGS =
-            List.of(
-                    "seeds",
-                    "hostname",
-                    "client-urls",
-                    "server-urls",
-                    "peer-urls",
-                    "no-server",
-                    "ideal-cluster-size",
-                    "chooser");
+    private static final List<String> FLAGS = List.of(
+            "seeds",
+            "hostname",
+            "client-urls",
+            "server-urls",
+            "peer-urls",
+            "no-server",
+            "ideal-cluster-size",
+            "chooser");
 
     private MgmtEnvironment() {}
 
@@ -28,8 +27,7 @@ public final class MgmtEnvironment {
      *
      * @param onCommandLine flags whose variables are ignored
      */
-    public static Map<String, String> translate(
-            Map<String, String> environment, Collection<NodeFlag> onCommandLine) {
+    public static Map<String, String> translate(Map<String, String> environment, Collection<NodeFlag> onCommandLine) {
         var all = new HashMap<>(environment);
         for (var flag : FLAGS) {
             var name = flag.toUpperCase(Locale.ROOT).replace('-', '_');

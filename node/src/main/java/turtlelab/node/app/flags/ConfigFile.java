@@ -81,9 +81,10 @@ final class ConfigFile {
     }
 
     private static boolean mentions(String message, String flag, String value) {
-        return Pattern.compile("(--|\"|unknown )" + flag + "(?![a-z-])").matcher(message).find()
-                || Stream.of(value.split(",", -1))
-                        .anyMatch(it -> it.contains("://") && message.contains(it.strip()));
+        return Pattern.compile("(--|\"|unknown )" + flag + "(?![a-z-])")
+                        .matcher(message)
+                        .find()
+                || Stream.of(value.split(",", -1)).anyMatch(it -> it.contains("://") && message.contains(it.strip()));
     }
 
     private void readKeyOrSection(String key, JsonNode value) throws ConfigException {
@@ -99,8 +100,7 @@ final class ConfigFile {
     }
 
     private static boolean isSection(String key) {
-        return ConfigKeys.paths().stream()
-                .anyMatch(it -> it.regionMatches(true, 0, key + ".", 0, key.length() + 1));
+        return ConfigKeys.paths().stream().anyMatch(it -> it.regionMatches(true, 0, key + ".", 0, key.length() + 1));
     }
 
     private void readKey(String path, JsonNode value) throws ConfigException {
@@ -116,8 +116,7 @@ final class ConfigFile {
         boolean isMisplaced = inSection.isEmpty() && expected.length > 1;
         if (isMisplaced && sets(flag, text)) {
             // etcd ignores it, and serves without the requested protection.
-            throw invalid(
-                    path, "write it as %s, indented below %s:".formatted(expected[1], expected[0]));
+            throw invalid(path, "write it as %s, indented below %s:".formatted(expected[1], expected[0]));
         }
         // As in etcd, a name or discovery overrides the default member list.
         boolean isDefaultList = name.equals("initial-cluster") && !sets(flag, text);
@@ -139,11 +138,10 @@ final class ConfigFile {
     }
 
     private static String hint(String path) {
-        var known =
-                NodeFlags.all().stream()
-                        .map(NodeFlag::name)
-                        .filter(it -> !NOT_IN_FILE.contains(it))
-                        .map(ConfigKeys::pathOf);
+        var known = NodeFlags.all().stream()
+                .map(NodeFlag::name)
+                .filter(it -> !NOT_IN_FILE.contains(it))
+                .map(ConfigKeys::pathOf);
         var all = Stream.concat(known, ConfigKeys.paths().stream().map(ConfigFile::section));
         return nearest(path, all.toList()).map(": did you mean %s?"::formatted).orElse("");
     }
@@ -151,10 +149,7 @@ final class ConfigFile {
     /** In a section only the key counts: their long names would make any two look alike. */
     private static Optional<String> nearest(String path, List<String> known) {
         var section = path.substring(0, path.indexOf('.') + 1);
-        var keys =
-                known.stream()
-                        .filter(it -> it.startsWith(section))
-                        .map(it -> it.substring(section.length()));
+        var keys = known.stream().filter(it -> it.startsWith(section)).map(it -> it.substring(section.length()));
         return Spelling.nearest(path.substring(section.length()), keys.toList());
     }
 

@@ -15,17 +15,15 @@ import turtlelab.common.yaml.ConfigKeys;
 
 /** A converter from a value in etcd's YAML file to the text that its flag accepts. */
 final class ConfigValue {
-    private static final Set<String> WITH_COMMAS =
-            Set.of(
-                    "initial-cluster",
-                    "host-whitelist",
-                    "peer-cert-allowed-cn",
-                    "peer-cert-allowed-hostname",
-                    "client-cert-allowed-hostname");
+    private static final Set<String> WITH_COMMAS = Set.of(
+            "initial-cluster",
+            "host-whitelist",
+            "peer-cert-allowed-cn",
+            "peer-cert-allowed-hostname",
+            "client-cert-allowed-hostname");
 
     /** Templates write large numbers like this: {@code 8.589934592e+09}. */
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?[0-9]{1,30}(\\.[0-9]{0,30})?([eE][+-]?[0-9]{1,2})?");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?[0-9]{1,30}(\\.[0-9]{0,30})?([eE][+-]?[0-9]{1,2})?");
 
     private static final Pattern OCTAL = Pattern.compile("0[0-7]{1,30}");
     private static final Pattern HEXADECIMAL = Pattern.compile("0[xX][0-9a-fA-F]{1,30}");
@@ -46,16 +44,14 @@ final class ConfigValue {
         var error = FlagValidator.parseError(flag.kind(), text);
         if (error.isPresent()) {
             throw new IllegalArgumentException(
-                    "invalid value %s: %s"
-                            .formatted(GoText.quoted(written), fix(flag.kind(), error.get())));
+                    "invalid value %s: %s".formatted(GoText.quoted(written), fix(flag.kind(), error.get())));
         }
         return text;
     }
 
     private static String single(JsonNode value) {
         if (value.isContainerNode()) {
-            throw new IllegalArgumentException(
-                    "it contains nested keys or lists: write its value after the colon");
+            throw new IllegalArgumentException("it contains nested keys or lists: write its value after the colon");
         }
         return value.isNull() ? "" : value.asText().strip();
     }

@@ -22,18 +22,12 @@ final class EnvFile {
         try {
             return EnvFileParser.parse(
                     DecodedText.read(file),
-                    line ->
-                            warnings.accept(
-                                    file
-                                            + ":"
-                                            + line
-                                            + ": ignored: not of the form KEY=\"value\""));
+                    line -> warnings.accept(file + ":" + line + ": ignored: not of the form KEY=\"value\""));
         } catch (DecodedText.UnreadableException e) {
             throw ConfigException.refused(String.valueOf(e.getMessage()));
         } catch (EnvFileParser.SyntaxException e) {
             throw ConfigException.refused(
-                    "%s:%d: %s: %s"
-                            .formatted(file, e.line(), e.getMessage(), GoText.quoted(e.key())));
+                    "%s:%d: %s: %s".formatted(file, e.line(), e.getMessage(), GoText.quoted(e.key())));
         }
     }
 }

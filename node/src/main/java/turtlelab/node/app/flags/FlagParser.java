@@ -38,10 +38,7 @@ public final class FlagParser {
         }
         if (!parser.help && !parser.args.isEmpty()) {
             var word = parser.args.peek();
-            var hint =
-                    "run".equals(word)
-                            ? " (turtled has only mgmt's cluster: leave out `run` and --file)"
-                            : "";
+            var hint = "run".equals(word) ? " (turtled has only mgmt's cluster: leave out `run` and --file)" : "";
             throw ConfigException.verifying("'" + word + "' is not a valid flag" + hint);
         }
         return new CommandLine(parser.values, parser.help);
@@ -91,10 +88,9 @@ public final class FlagParser {
     private static void check(NodeFlag flag, String value) throws ConfigException {
         var error = FlagValidator.parseError(flag.kind(), value).orElse(null);
         if (error != null) {
-            var start =
-                    flag.kind() == FlagKind.BOOL
-                            ? "invalid boolean value " + GoText.quoted(value) + " for -"
-                            : "invalid value " + GoText.quoted(value) + " for flag -";
+            var start = flag.kind() == FlagKind.BOOL
+                    ? "invalid boolean value " + GoText.quoted(value) + " for -"
+                    : "invalid value " + GoText.quoted(value) + " for flag -";
             throw ConfigException.badFlag(start + flag.name() + ": " + error);
         }
     }

@@ -37,8 +37,7 @@ public final class FlagSettings {
      *
      * @throws ConfigException when a value is invalid, sources conflict, or a flag is rejected
      */
-    public static FlagSettings of(
-            Map<NodeFlag, String> commandLine, Map<String, String> environment)
+    public static FlagSettings of(Map<NodeFlag, String> commandLine, Map<String, String> environment)
             throws ConfigException {
         var settings = new FlagSettings(Optional.empty());
         commandLine.forEach((flag, value) -> settings.given.put(flag.name(), value));
@@ -87,26 +86,22 @@ public final class FlagSettings {
 
     private void setThrough(String alias, String name, String value) throws ConfigException {
         if (!given.computeIfAbsent(name, _ -> value).equals(value)) {
-            throw ConfigException.verifying(
-                    "%s and --%s conflict: set only one".formatted(alias, name));
+            throw ConfigException.verifying("%s and --%s conflict: set only one".formatted(alias, name));
         }
     }
 
-    private FlagSettings replacedByConfigFile(Map<String, String> environment)
-            throws ConfigException {
+    private FlagSettings replacedByConfigFile(Map<String, String> environment) throws ConfigException {
         var file = ConfigFile.read(Path.of(text(CONFIG_FILE)));
         var settings = new FlagSettings(Optional.of(file));
         settings.given.putAll(file.values());
-        var ignored =
-                NodeFlags.all().stream()
-                        .filter(it -> !Set.of(CONFIG_FILE, "version").contains(it.name()))
-                        .filter(it -> isGiven(it.name()) || environment.containsKey(it.variable()))
-                        .map(NodeFlag::name)
-                        .toList();
+        var ignored = NodeFlags.all().stream()
+                .filter(it -> !Set.of(CONFIG_FILE, "version").contains(it.name()))
+                .filter(it -> isGiven(it.name()) || environment.containsKey(it.variable()))
+                .map(NodeFlag::name)
+                .toList();
         if (!ignored.isEmpty()) {
-            settings.warnings.add(
-                    "with --config-file, flags and variables are ignored (%s): set them in %s"
-                            .formatted(String.join(", ", ignored), text(CONFIG_FILE)));
+            settings.warnings.add("with --config-file, flags and variables are ignored (%s): set them in %s"
+                    .formatted(String.join(", ", ignored), text(CONFIG_FILE)));
         }
         settings.warnings.addAll(file.warnings());
         return settings;
@@ -182,11 +177,10 @@ public final class FlagSettings {
                 // Without the value, which may be a password.
                 warnings.add("unrecognized environment variable " + variable.getKey());
             } else if (commandLine.containsKey(flag)) {
-                throw ConfigException.refused(
-                        "conflicting environment variable \""
-                                + flag.variable()
-                                + "\" is shadowed by corresponding command-line flag (either unset"
-                                + " environment variable or disable flag)");
+                throw ConfigException.refused("conflicting environment variable \""
+                        + flag.variable()
+                        + "\" is shadowed by corresponding command-line flag (either unset"
+                        + " environment variable or disable flag)");
             } else if (!variable.getValue().isEmpty()) {
                 put(flag, variable.getValue(), "");
             }
@@ -216,17 +210,12 @@ public final class FlagSettings {
     }
 
     private static void check(NodeFlag flag, String value, String location) throws ConfigException {
-        var error =
-                value.isEmpty() ? null : FlagValidator.parseError(flag.kind(), value).orElse(null);
+        var error = value.isEmpty()
+                ? null
+                : FlagValidator.parseError(flag.kind(), value).orElse(null);
         if (error != null) {
             throw ConfigException.verifying(
-                    "invalid value "
-                            + GoText.quoted(value)
-                            + " for "
-                            + flag.variable()
-                            + location
-                            + ": "
-                            + error);
+                    "invalid value " + GoText.quoted(value) + " for " + flag.variable() + location + ": " + error);
         }
     }
 
@@ -238,8 +227,7 @@ public final class FlagSettings {
             }
         }
         if (bool("unsafe-no-fsync")) {
-            warnings.add(
-                    "--unsafe-no-fsync: a loss of power may lose or damage this member's data");
+            warnings.add("--unsafe-no-fsync: a loss of power may lose or damage this member's data");
         }
         return this;
     }
@@ -261,7 +249,6 @@ public final class FlagSettings {
     }
 
     private static NodeFlag flag(String name) {
-        return NodeFlags.find(name)
-                .orElseThrow(() -> new IllegalArgumentException("no such flag: " + name));
+        return NodeFlags.find(name).orElseThrow(() -> new IllegalArgumentException("no such flag: " + name));
     }
 }

@@ -24,17 +24,16 @@ final class FlagValidator {
         return switch (kind) {
             case TEXT, LIST -> Optional.empty();
             case BOOL -> unless(GoText.parseBool(value).isPresent(), "parse error");
-            case UINT ->
-                    unless(!value.matches("[+-].*") && number(value).isPresent(), "parse error");
+            case UINT -> unless(!value.matches("[+-].*") && number(value).isPresent(), "parse error");
             case INT -> unless(number(value).isPresent(), "parse error");
             case DURATION -> unless(GoDuration.parse(value).isPresent(), "parse error");
             case URLS -> urlError(value, UrlSet::parse);
             case CLIENT_URLS -> urlError(value, UrlSet::forClients);
             case ORIGINS ->
-                    Arrays.stream(value.split(",", -1))
-                            .filter(each -> !each.equals("*"))
-                            .flatMap(each -> urlError(each, UrlSet::parse).stream())
-                            .findFirst();
+                Arrays.stream(value.split(",", -1))
+                        .filter(each -> !each.equals("*"))
+                        .flatMap(each -> urlError(each, UrlSet::parse).stream())
+                        .findFirst();
             case CLUSTER_STATE -> oneOf(value, "new", "existing");
             case FALLBACK -> oneOf(value, "exit", "proxy");
             case PROXY -> oneOf(value, "off", "readonly", "on");
@@ -44,9 +43,7 @@ final class FlagValidator {
     /** Go's syntax; a number such as 09, which is not octal, is read as decimal. */
     static OptionalLong number(String value) {
         var number = GoText.parseInt(value);
-        return number.isEmpty() && value.matches("[+-]?[0-9]{1,18}")
-                ? OptionalLong.of(Long.parseLong(value))
-                : number;
+        return number.isEmpty() && value.matches("[+-]?[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(value)) : number;
     }
 
     private static Optional<String> urlError(String value, Consumer<String> parser) {

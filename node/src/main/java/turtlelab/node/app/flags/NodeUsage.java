@@ -5,8 +5,7 @@ import turtlelab.common.flags.NodeFlags;
 
 /** The help text. */
 public final class NodeUsage {
-    private static final String HEADER =
-            """
+    private static final String HEADER = """
             Usage:
 
               turtled [flags]

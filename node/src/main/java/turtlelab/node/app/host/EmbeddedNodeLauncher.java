@@ -37,9 +37,8 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
     @Override
     public synchronized ClientCredentials credentials() throws IOException {
         if (security == null) {
-            security =
-                    config.security()
-                            .open(config.urls().listenClient(), config.urls().listenPeer(), time);
+            security = config.security()
+                    .open(config.urls().listenClient(), config.urls().listenPeer(), time);
         }
         return security.credentials();
     }
@@ -53,42 +52,33 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
 
     @Override
     public Server start(StartMode mode) throws Exception {
-        var node =
-                Node.start(
-                        switch (mode) {
-                            case StartMode.Bootstrapping _ -> bootstrapping();
-                            case StartMode.Joining(var members) -> joining(members, true, "");
-                            case StartMode.Resuming _ -> config;
-                        },
-                        time);
+        var node = Node.start(
+                switch (mode) {
+                    case StartMode.Bootstrapping _ -> bootstrapping();
+                    case StartMode.Joining(var members) -> joining(members, true, "");
+                    case StartMode.Resuming _ -> config;
+                },
+                time);
         return new Running(node);
     }
 
     /** Uses a random token, so that two clusters bootstrapped at one address get different IDs. */
     private NodeConfig bootstrapping() {
         var urls = config.bootstrap().advertisedPeerUrls().texts();
-        var list =
-                urls.stream()
-                        .map(url -> config.name() + "=" + url)
-                        .collect(Collectors.joining(","));
+        var list = urls.stream().map(url -> config.name() + "=" + url).collect(Collectors.joining(","));
         return joining(list, false, UUID.randomUUID().toString());
     }
 
     private NodeConfig joining(String members, boolean existing, String token) {
         var flags = config.bootstrap();
-        return config.with(
-                new BootstrapFlags(
-                        flags.name(),
-                        flags.advertisedPeerUrls(),
-                        new InitialList(members, token),
-                        existing));
+        return config.with(new BootstrapFlags(
+                flags.name(), flags.advertisedPeerUrls(), new InitialList(members, token), existing));
     }
 
     private record Running(Node node) implements Server {
         @Override
         public CompletableFuture<Boolean> removed() {
-            return node.shutdownReason()
-                    .thenApply(reason -> reason == ShutdownCause.Reason.REMOVED);
+            return node.shutdownReason().thenApply(reason -> reason == ShutdownCause.Reason.REMOVED);
         }
 
         @Override

@@ -19,28 +19,20 @@ public final class HostDaemon {
     private HostDaemon() {}
 
     /** Runs a host until it is signalled to stop; returns the exit code. */
-    public static int run(
-            NodeConfig config, HostConfig host, String version, List<String> warnings) {
+    public static int run(NodeConfig config, HostConfig host, String version, List<String> warnings) {
         warnings.forEach(LOG::warn);
-        LOG.info(
-                "turtled {}, host {} of an automatic cluster, data dir {}",
-                version,
-                host.name(),
-                host.directory());
+        LOG.info("turtled {}, host {} of an automatic cluster, data dir {}", version, host.name(), host.directory());
         LOG.info(
                 "once it is a member, it listens for clients on {} and for peers on {}",
                 config.urls().listenClient(),
                 config.urls().listenPeer());
         config.security().warnings().forEach(LOG::warn);
         try {
-            var running =
-                    AutoClusterHost.of(host, new EmbeddedNodeLauncher(config, TimeSource.SYSTEM));
+            var running = AutoClusterHost.of(host, new EmbeddedNodeLauncher(config, TimeSource.SYSTEM));
             var notifier = SystemdNotifier.from(System.getenv());
             SignalHandler.install(running, notifier);
             running.run(() -> notifier.ready("a host of an automatic cluster"));
-            LOG.info(
-                    "stopped {}",
-                    running.skippedRemoval() ? "without member removal" : "gracefully");
+            LOG.info("stopped {}", running.skippedRemoval() ? "without member removal" : "gracefully");
             return 0;
         } catch (Exception e) {
             LOG.error("{}", DiskErrors.describe(e, host.directory()).orElse(e.getMessage()));

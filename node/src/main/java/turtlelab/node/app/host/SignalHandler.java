@@ -37,16 +37,12 @@ final class SignalHandler {
      * Installs the handler for this host. The only API for repeated signals causes a javac warning
      * wherever it is referenced, so it is loaded by reflection.
      */
-    static void install(AutoClusterHost host, SystemdNotifier notifier)
-            throws ReflectiveOperationException {
+    static void install(AutoClusterHost host, SystemdNotifier notifier) throws ReflectiveOperationException {
         var instance = new SignalHandler(host, notifier);
         var signal = Class.forName("sun.misc.Signal");
         var handler = Class.forName("sun.misc.SignalHandler");
-        var proxy =
-                Proxy.newProxyInstance(
-                        SignalHandler.class.getClassLoader(),
-                        new Class<?>[] {handler},
-                        (_, _, _) -> instance.onSignal());
+        var proxy = Proxy.newProxyInstance(
+                SignalHandler.class.getClassLoader(), new Class<?>[] {handler}, (_, _, _) -> instance.onSignal());
         var handle = signal.getMethod("handle", signal, handler);
         for (var name : List.of("INT", "TERM")) {
             handle.invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
@@ -67,8 +63,7 @@ final class SignalHandler {
     }
 
     private void leave() {
-        LOG.info(
-                "leaving the cluster; a second signal skips member removal, a third exits at once");
+        LOG.info("leaving the cluster; a second signal skips member removal, a third exits at once");
         notifier.stopping();
         host.requestStop();
         Thread.ofPlatform().daemon().name("auto-shutdown").start(this::awaitStop);

@@ -41,24 +41,19 @@ public final class DiscoveryFlags {
         if (!settings.text("join-strategy").isEmpty()) {
             return elastic(
                     settings,
-                    source.orElseThrow(
-                            () ->
-                                    ConfigException.refused(
-                                            "--join-strategy needs --discovery, --discovery-srv or"
-                                                    + " --seeds to find the members")));
+                    source.orElseThrow(() -> ConfigException.refused(
+                            "--join-strategy needs --discovery, --discovery-srv or" + " --seeds to find the members")));
         }
         if (source.isPresent()) {
             return source.get();
         }
         if (settings.number("discovery-srv-expect") > 0) {
-            throw ConfigException.refused(
-                    "--discovery-srv-expect without --discovery-srv: name the domain");
+            throw ConfigException.refused("--discovery-srv-expect without --discovery-srv: name the domain");
         }
         return new DiscoveryMethod.StaticList();
     }
 
-    private static Optional<DiscoveryMethod.Dynamic> source(FlagSettings settings)
-            throws ConfigException {
+    private static Optional<DiscoveryMethod.Dynamic> source(FlagSettings settings) throws ConfigException {
         if (!settings.text("discovery").isEmpty()) {
             return Optional.of(new DiscoveryMethod.ServiceUrl(service(settings)));
         }
@@ -80,40 +75,29 @@ public final class DiscoveryFlags {
 
     private static DiscoveryMethod.V3Keys keys(FlagSettings settings) throws ConfigException {
         var credentials = credentials(settings);
-        var endpoints =
-                AutoClusterState.urls(settings.text("discovery-endpoints")).stream()
-                        .map(credentials::url)
-                        .toList();
+        var endpoints = AutoClusterState.urls(settings.text("discovery-endpoints")).stream()
+                .map(credentials::url)
+                .toList();
         var token = settings.text("discovery-token");
         if (endpoints.isEmpty() || !token.matches("[^/\\s]+")) {
-            throw ConfigException.refused(
-                    "--discovery-endpoints and --discovery-token go together: client URLs of a"
-                            + " running cluster, and a token without a slash");
+            throw ConfigException.refused("--discovery-endpoints and --discovery-token go together: client URLs of a"
+                    + " running cluster, and a token without a slash");
         }
         return new DiscoveryMethod.V3Keys(endpoints, token, credentials);
     }
 
     private static ClientCredentials credentials(FlagSettings settings) throws ConfigException {
-        var files =
-                new TlsFiles(
-                        settings.text("discovery-cert"),
-                        settings.text("discovery-key"),
-                        settings.text("discovery-cacert"));
+        var files = new TlsFiles(
+                settings.text("discovery-cert"), settings.text("discovery-key"), settings.text("discovery-cacert"));
         var user = settings.text("discovery-user");
         var password = settings.text("discovery-password");
         var login = password.isEmpty() ? Login.parse(user) : Optional.of(new Login(user, password));
         try {
-            var tls =
-                    settings.bool("discovery-insecure-skip-tls-verify")
-                            ? new Tls(
-                                    files.identity(),
-                                    files.trustManager(true, CaTrustManager.ChainPolicy.NONE))
-                            : files.read();
+            var tls = settings.bool("discovery-insecure-skip-tls-verify")
+                    ? new Tls(files.identity(), files.trustManager(true, CaTrustManager.ChainPolicy.NONE))
+                    : files.read();
             return new ClientCredentials(
-                    tls,
-                    tls,
-                    !tls.equals(Tls.NONE) || !settings.bool("discovery-insecure-transport"),
-                    login);
+                    tls, tls, !tls.equals(Tls.NONE) || !settings.bool("discovery-insecure-transport"), login);
         } catch (TlsFileException e) {
             throw ConfigException.refused(String.valueOf(e.getMessage()));
         }
@@ -122,9 +106,7 @@ public final class DiscoveryFlags {
     private static DiscoveryMethod elastic(FlagSettings settings, DiscoveryMethod.Dynamic source)
             throws ConfigException {
         var text = settings.text("join-strategy");
-        var strategy =
-                JoinStrategy.parse(text)
-                        .orElseThrow(() -> ConfigException.refused(JoinStrategy.invalid(text)));
+        var strategy = JoinStrategy.parse(text).orElseThrow(() -> ConfigException.refused(JoinStrategy.invalid(text)));
         var size = settings.text("cluster-size");
         if (!size.matches("-1|[0-9]{1,3}")) {
             throw ConfigException.refused("--cluster-size " + size + ": use -1, 0, or 1 to 999");

@@ -7,15 +7,14 @@ import java.util.Map;
 /** The mapping of elastic-etcd's variables to ours; if both are set, ours wins. */
 public final class ElasticEnvironment {
     private static final String PREFIX = "ELASTIC_ETCD_";
-    private static final List<String> NAMES =
-            List.of(
-                    "DISCOVERY",
-                    "JOIN_STRATEGY",
-                    "CLIENT_PORT",
-                    "CLUSTER_SIZE",
-                    "DATA_DIR",
-                    "NAME",
-                    "INITIAL_ADVERTISE_PEER_URLS");
+    private static final List<String> NAMES = List.of(
+            "DISCOVERY",
+            "JOIN_STRATEGY",
+            "CLIENT_PORT",
+            "CLUSTER_SIZE",
+            "DATA_DIR",
+            "NAME",
+            "INITIAL_ADVERTISE_PEER_URLS");
 
     private ElasticEnvironment() {}
 

@@ -15,11 +15,10 @@ public final class JsonLogProvider implements SLF4JServiceProvider {
 
     /** Selects this backend; must precede the first logger. Libraries log only warnings. */
     public static void select(String level) {
-        ownLevel =
-                Stream.of(Level.values())
-                        .filter(it -> it.name().equalsIgnoreCase(level))
-                        .findFirst()
-                        .orElse(Level.INFO);
+        ownLevel = Stream.of(Level.values())
+                .filter(it -> it.name().equalsIgnoreCase(level))
+                .findFirst()
+                .orElse(Level.INFO);
         System.setProperty("slf4j.internal.verbosity", "WARN");
         System.setProperty("slf4j.provider", JsonLogProvider.class.getName());
     }

@@ -22,11 +22,7 @@ final class JsonLogger extends LegacyAbstractLogger {
 
     @Override
     protected void handleNormalizedLoggingCall(
-            Level level,
-            @Nullable Marker marker,
-            String format,
-            Object[] arguments,
-            @Nullable Throwable cause) {
+            Level level, @Nullable Marker marker, String format, Object[] arguments, @Nullable Throwable cause) {
         var line = new LinkedHashMap<String, String>();
         line.put("level", level.name().toLowerCase(Locale.ROOT));
         line.put("ts", TimeSource.SYSTEM.now().toString());

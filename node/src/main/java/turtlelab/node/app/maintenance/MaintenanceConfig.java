@@ -18,10 +18,7 @@ import turtlelab.node.maintenance.RevisionCompactor;
  * @param checkInterval the interval between corruption checks; zero disables them
  */
 public record MaintenanceConfig(
-        long quotaBytes,
-        Optional<Retention> compaction,
-        boolean checkAtStart,
-        Duration checkInterval) {
+        long quotaBytes, Optional<Retention> compaction, boolean checkAtStart, Duration checkInterval) {
     private static final long DEFAULT_QUOTA = 2L << 30;
 
     /** What auto compaction keeps. */
@@ -63,11 +60,8 @@ public record MaintenanceConfig(
     private static Duration checkInterval(FlagSettings settings) {
         var interval = settings.duration("corrupt-check-time");
         var other = settings.duration("compact-hash-check-time");
-        boolean isSooner =
-                other.isPositive() && (interval.isZero() || other.compareTo(interval) < 0);
-        return isSooner && settings.bool("experimental-compact-hash-check-enabled")
-                ? other
-                : interval;
+        boolean isSooner = other.isPositive() && (interval.isZero() || other.compareTo(interval) < 0);
+        return isSooner && settings.bool("experimental-compact-hash-check-enabled") ? other : interval;
     }
 
     /** As in etcd a bare number means hours, or revisions; a duration means a period. */
@@ -79,18 +73,13 @@ public record MaintenanceConfig(
             return count == 0 ? Optional.empty() : Optional.of(new Retention.Revisions(count));
         }
         var period =
-                text.matches("\\d{1,6}")
-                        ? Optional.of(Duration.ofHours(Long.parseLong(text)))
-                        : GoDuration.parse(text);
+                text.matches("\\d{1,6}") ? Optional.of(Duration.ofHours(Long.parseLong(text))) : GoDuration.parse(text);
         if (period.isEmpty() || period.get().isNegative() || byRevision) {
-            throw ConfigException.refused(
-                    "error parsing CompactionRetention: "
-                            + (byRevision
-                                    ? "not a number of revisions: \"" + text + "\""
-                                    : "time: invalid duration \"" + text + "\""));
+            throw ConfigException.refused("error parsing CompactionRetention: "
+                    + (byRevision
+                            ? "not a number of revisions: \"" + text + "\""
+                            : "time: invalid duration \"" + text + "\""));
         }
-        return period.get().isZero()
-                ? Optional.empty()
-                : Optional.of(new Retention.Period(period.get()));
+        return period.get().isZero() ? Optional.empty() : Optional.of(new Retention.Period(period.get()));
     }
 }

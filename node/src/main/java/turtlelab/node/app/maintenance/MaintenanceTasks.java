@@ -16,13 +16,11 @@ public final class MaintenanceTasks {
     private MaintenanceTasks() {}
 
     /** Closing the result stops them. */
-    public static Closer start(
-            MaintenanceConfig config, Replica replica, StateHashClient peers, TimeSource time) {
+    public static Closer start(MaintenanceConfig config, Replica replica, StateHashClient peers, TimeSource time) {
         var tasks = new Closer();
         config.compaction()
-                .map(
-                        retention ->
-                                retention.compactor(time.nanos(), replica.state().kv().revision()))
+                .map(retention ->
+                        retention.compactor(time.nanos(), replica.state().kv().revision()))
                 .ifPresent(compactor -> tasks.add(AutoCompaction.start(replica, compactor, time)));
         if (config.checkInterval().isPositive()) {
             tasks.add(CorruptionChecker.start(replica, peers, config.checkInterval(), time));
@@ -47,18 +45,15 @@ public final class MaintenanceTasks {
      * from the others'. In any case it is checked again once it has caught up, before it serves
      * clients. Call this before clients can connect.
      */
-    public static Optional<String> checkAtStartup(
-            MaintenanceConfig config, Replica replica, PeerHashClient peers) {
+    public static Optional<String> checkAtStartup(MaintenanceConfig config, Replica replica, PeerHashClient peers) {
         markUnverified(config, replica);
-        var differing =
-                config.checkAtStart() ? InitialCorruptionCheck.differing(replica, peers) : Set.of();
+        var differing = config.checkAtStart() ? InitialCorruptionCheck.differing(replica, peers) : Set.of();
         return differing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        ("%s found data inconsistency with peers %s: the data of one of them is"
-                             + " damaged. Compare them with 'etcdctl endpoint hashkv --cluster',"
-                             + " and replace the one that differs: remove it, wipe its data dir,"
-                             + " add it again")
-                                .formatted(replica.self(), differing));
+                : Optional.of(("%s found data inconsistency with peers %s: the data of one of them is"
+                                + " damaged. Compare them with 'etcdctl endpoint hashkv --cluster',"
+                                + " and replace the one that differs: remove it, wipe its data dir,"
+                                + " add it again")
+                        .formatted(replica.self(), differing));
     }
 }

@@ -35,8 +35,7 @@ public record SecurityConfig(
     private static final int MAX_COST = 31;
 
     /** The loaded TLS contexts and authenticator. */
-    public record Loaded(
-            PortTls client, PortTls peer, Authenticator authenticator, Optional<Login> joinLogin) {
+    public record Loaded(PortTls client, PortTls peer, Authenticator authenticator, Optional<Login> joinLogin) {
         /**
          * The credentials with which this node joins a cluster; renewed certificates take effect.
          */
@@ -61,21 +60,14 @@ public record SecurityConfig(
         long cost = settings.number("bcrypt-cost");
         if (cost < MIN_COST || cost > MAX_COST) {
             cost = PasswordHasher.DEFAULT_COST;
-            warnings.add(
-                    "--bcrypt-cost must be from %d to %d: using %d"
-                            .formatted(MIN_COST, MAX_COST, cost));
+            warnings.add("--bcrypt-cost must be from %d to %d: using %d".formatted(MIN_COST, MAX_COST, cost));
         }
         var clientRules = client.rules(data);
         for (var suite : clientRules.suites().disabled()) {
             warnings.add("--cipher-suites: " + suite + " is not offered: Java disables it");
         }
         return new SecurityConfig(
-                clientRules,
-                peer.rules(data),
-                tokens,
-                (int) cost,
-                joinLogin(settings),
-                List.copyOf(warnings));
+                clientRules, peer.rules(data), tokens, (int) cost, joinLogin(settings), List.copyOf(warnings));
     }
 
     /**
@@ -86,13 +78,8 @@ public record SecurityConfig(
     public Loaded open(UrlSet clients, UrlSet peers, TimeSource time) throws IOException {
         try {
             var authenticator =
-                    new Authenticator(
-                            new PasswordHasher(new SecureRandom(), bcryptCost), tokens.open(time));
-            return new Loaded(
-                    PortTls.open(client, clients),
-                    PortTls.open(peer, peers),
-                    authenticator,
-                    joinLogin);
+                    new Authenticator(new PasswordHasher(new SecureRandom(), bcryptCost), tokens.open(time));
+            return new Loaded(PortTls.open(client, clients), PortTls.open(peer, peers), authenticator, joinLogin);
         } catch (TlsFileException e) {
             throw new IOException(e.getMessage());
         }

@@ -24,13 +24,12 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
             refuseHttps();
         }
         var own = data.resolve("fixtures").resolve(side());
-        var files =
-                selfSigned
-                        ? new TlsFiles(
-                                own.resolve("cert.pem").toString(),
-                                own.resolve("key.pem").toString(),
-                                given().caFile())
-                        : given();
+        var files = selfSigned
+                ? new TlsFiles(
+                        own.resolve("cert.pem").toString(),
+                        own.resolve("key.pem").toString(),
+                        given().caFile())
+                : given();
         try {
             return new PortTlsConfig(
                     files,
@@ -40,8 +39,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
                     Duration.ofDays(365 * settings.number("self-signed-cert-validity")),
                     clientCertPolicy(),
                     CipherSuites.parse(settings.text("cipher-suites")),
-                    TlsVersions.parse(
-                            settings.text("tls-min-version"), settings.text("tls-max-version")));
+                    TlsVersions.parse(settings.text("tls-min-version"), settings.text("tls-max-version")));
         } catch (IllegalArgumentException e) {
             throw ConfigException.refused(String.valueOf(e.getMessage()));
         }
@@ -49,27 +47,23 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
 
     private ClientCertPolicy clientCertPolicy() throws ConfigException {
         if (!ofPeers) {
-            return new ClientCertPolicy(
-                    text("client-crl-file"), "", text("client-cert-allowed-hostname"), false);
+            return new ClientCertPolicy(text("client-crl-file"), "", text("client-cert-allowed-hostname"), false);
         }
         var name = text("cert-allowed-cn");
         var host = text("cert-allowed-hostname");
         if (!name.isEmpty() && !host.isEmpty()) {
             throw ConfigException.refused(
-                    ("AllowedCN and AllowedHostname are mutually"
-                                    + " exclusive (cn=\"%s\", hostname=\"%s\")")
+                    ("AllowedCN and AllowedHostname are mutually" + " exclusive (cn=\"%s\", hostname=\"%s\")")
                             .formatted(name, host));
         }
-        return new ClientCertPolicy(
-                text("crl-file"), name, host, !settings.bool("peer-skip-client-san-verification"));
+        return new ClientCertPolicy(text("crl-file"), name, host, !settings.bool("peer-skip-client-san-verification"));
     }
 
     private void refuseHttps() throws ConfigException {
         var metrics = ofPeers ? UrlSet.EMPTY : settings.urls("listen-metrics-urls");
-        var url =
-                Stream.concat(listening().stream(), metrics.urls().stream())
-                        .filter(HttpUrl::secure)
-                        .findFirst();
+        var url = Stream.concat(listening().stream(), metrics.urls().stream())
+                .filter(HttpUrl::secure)
+                .findFirst();
         if (url.isEmpty()) {
             return;
         }
@@ -90,23 +84,18 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
             all.add("ignoring %s auto TLS since certs given".formatted(side()));
         }
         autoTlsWarning().ifPresent(all::add);
-        boolean wantsTls =
-                !given().equals(TlsFiles.NONE) || bool("auto-tls") || bool("client-cert-auth");
+        boolean wantsTls = !given().equals(TlsFiles.NONE) || bool("auto-tls") || bool("client-cert-auth");
         for (var url : listening()) {
             if (wantsTls && !url.secure() && !url.isSocketFile()) {
-                all.add(
-                        ("The scheme of %s url %s is HTTP: certificates are ignored there; use"
-                                        + " https://")
-                                .formatted(side(), url));
+                all.add(("The scheme of %s url %s is HTTP: certificates are ignored there; use" + " https://")
+                        .formatted(side(), url));
             }
         }
-        for (var advertised :
-                settings.urls(ofPeers ? "initial-advertise-peer-urls" : "advertise-client-urls")
-                        .urls()) {
+        for (var advertised : settings.urls(ofPeers ? "initial-advertise-peer-urls" : "advertise-client-urls")
+                .urls()) {
             if (listening().stream().noneMatch(it -> it.secure() == advertised.secure())) {
-                all.add(
-                        "%s is advertised, but --listen-%s-urls has no %s://: give both one scheme"
-                                .formatted(advertised, side(), advertised.scheme()));
+                all.add("%s is advertised, but --listen-%s-urls has no %s://: give both one scheme"
+                        .formatted(advertised, side(), advertised.scheme()));
             }
         }
         return all;
@@ -117,19 +106,16 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
             return Optional.empty();
         }
         if (ofPeers && restrictsPeers()) {
-            return Optional.of(
-                    "with a CA file or an allowed name, this member will reject peers that use"
-                            + " --peer-auto-tls; give each --peer-cert-file and --peer-key-file");
+            return Optional.of("with a CA file or an allowed name, this member will reject peers that use"
+                    + " --peer-auto-tls; give each --peer-cert-file and --peer-key-file");
         }
         if (!bool("client-cert-auth") || !given().caFile().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 ofPeers
-                        ? "--peer-client-cert-auth has no effect with --peer-auto-tls: peers are"
-                                + " not authenticated"
-                        : "--client-cert-auth accepts only the system's CAs; set"
-                                + " --trusted-ca-file");
+                        ? "--peer-client-cert-auth has no effect with --peer-auto-tls: peers are" + " not authenticated"
+                        : "--client-cert-auth accepts only the system's CAs; set" + " --trusted-ca-file");
     }
 
     private boolean generatesCertificate() {
@@ -148,9 +134,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
 
     List<HttpUrl> listening() {
         var flags =
-                ofPeers
-                        ? Stream.of("listen-peer-urls")
-                        : Stream.of("listen-client-urls", "listen-client-http-urls");
+                ofPeers ? Stream.of("listen-peer-urls") : Stream.of("listen-client-urls", "listen-client-http-urls");
         return flags.flatMap(it -> settings.urls(it).urls().stream()).toList();
     }
 

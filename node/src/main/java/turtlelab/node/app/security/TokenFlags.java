@@ -34,16 +34,12 @@ public record TokenFlags(String kind, Map<String, String> options, Duration ttl)
                 throw invalid("write each option once, as NAME=VALUE");
             }
         }
-        var ttl =
-                switch (parts.getFirst()) {
-                    case "", "simple" ->
-                            Duration.ofSeconds(
-                                    Math.min(settings.number("auth-token-ttl"), Integer.MAX_VALUE));
-                    case "jwt" -> checkedTtl(options);
-                    default -> throw invalid("the token type must be simple or jwt");
-                };
-        return new TokenFlags(
-                parts.getFirst(), Map.copyOf(options), ttl.isPositive() ? ttl : DEFAULT_TTL);
+        var ttl = switch (parts.getFirst()) {
+            case "", "simple" -> Duration.ofSeconds(Math.min(settings.number("auth-token-ttl"), Integer.MAX_VALUE));
+            case "jwt" -> checkedTtl(options);
+            default -> throw invalid("the token type must be simple or jwt");
+        };
+        return new TokenFlags(parts.getFirst(), Map.copyOf(options), ttl.isPositive() ? ttl : DEFAULT_TTL);
     }
 
     private static Duration checkedTtl(Map<String, String> options) throws ConfigException {
@@ -71,14 +67,10 @@ public record TokenFlags(String kind, Map<String, String> options, Duration ttl)
         return switch (kind) {
             case "simple" -> Optional.of(new SimpleTokens(ttl, time));
             case "jwt" ->
-                    Optional.of(
-                            new JwtTokens(
-                                    JwtSignMethod.read(
-                                            options.getOrDefault("sign-method", ""),
-                                            file("priv-key"),
-                                            file("pub-key")),
-                                    ttl,
-                                    time));
+                Optional.of(new JwtTokens(
+                        JwtSignMethod.read(options.getOrDefault("sign-method", ""), file("priv-key"), file("pub-key")),
+                        ttl,
+                        time));
             default -> Optional.empty();
         };
     }

@@ -39,8 +39,7 @@ public record EtcdDataDirImporter(Path data, Path wal) {
             finish();
             return;
         }
-        if (!Files.exists(database())
-                || Files.exists(member().resolve(DataDirValidator.STATE_FILE))) {
+        if (!Files.exists(database()) || Files.exists(member().resolve(DataDirValidator.STATE_FILE))) {
             return;
         }
         var segment = wal.resolve(RestoredEtcdLog.SEGMENT);
@@ -50,8 +49,7 @@ public record EtcdDataDirImporter(Path data, Path wal) {
                             ? "there is no WAL in " + wal
                             : "etcd has run on it, and its WAL may hold later writes");
         }
-        try (var channel =
-                FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (var channel = FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             if (channel.tryLock() == null) {
                 throw refusal("another process is using it");
             }
@@ -67,11 +65,10 @@ public record EtcdDataDirImporter(Path data, Path wal) {
         } catch (IOException e) {
             throw refusal(String.valueOf(e.getMessage()));
         }
-        var peers =
-                log.members().stream()
-                        .map(it -> new Peer(it.id(), it.peerUrls(), false))
-                        .sorted(Comparator.comparing(Peer::id))
-                        .toList();
+        var peers = log.members().stream()
+                .map(it -> new Peer(it.id(), it.peerUrls(), false))
+                .sorted(Comparator.comparing(Peer::id))
+                .toList();
         return new NodeIdentity(log.cluster(), log.member(), log.name(), peers);
     }
 
@@ -79,13 +76,8 @@ public record EtcdDataDirImporter(Path data, Path wal) {
         var work = data.resolve("member.importing");
         try (var file = SnapshotFile.open(database(), ChecksumPolicy.IGNORED)) {
             SnapshotRestorer.remove(work);
-            long revision =
-                    SnapshotRestorer.fill(
-                            work,
-                            work.resolve("member/wal"),
-                            file,
-                            identity,
-                            new SnapshotRestorer.Bump(0, false));
+            long revision = SnapshotRestorer.fill(
+                    work, work.resolve("member/wal"), file, identity, new SnapshotRestorer.Bump(0, false));
             SnapshotRestorer.sync(work.resolve("member"));
             move(work.resolve("member"), imported());
             LOG.info(
@@ -155,11 +147,10 @@ public record EtcdDataDirImporter(Path data, Path wal) {
     }
 
     private IOException refusal(String reason) {
-        return new IOException(
-                ("%s is the data dir of etcd itself, and %s: restore a snapshot of that etcd, or"
-                     + " stop it and run `turtled snapshot restore %s --skip-hash-check --data-dir"
-                     + " NEW`")
-                        .formatted(data, reason, database()));
+        return new IOException(("%s is the data dir of etcd itself, and %s: restore a snapshot of that etcd, or"
+                        + " stop it and run `turtled snapshot restore %s --skip-hash-check --data-dir"
+                        + " NEW`")
+                .formatted(data, reason, database()));
     }
 
     private Path member() {

@@ -22,8 +22,7 @@ import turtlelab.node.storage.Storage;
 public final class NodeSnapshotCommand {
     private static final int FAILED = 1;
     private static final int BAD_USAGE = 2;
-    private static final String USAGE =
-            """
+    private static final String USAGE = """
             Usage: turtled snapshot status FILE
                    turtled snapshot hashkv FILE [REVISION]
               turtled snapshot restore FILE [flags]
@@ -91,13 +90,8 @@ public final class NodeSnapshotCommand {
         try (var source = SnapshotSource.of(path);
                 var file = SnapshotFile.open(source.file(), ChecksumPolicy.IF_PRESENT)) {
             var found = file.summary();
-            out.println(
-                    "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
-                            .formatted(
-                                    found.hash(),
-                                    found.revision(),
-                                    found.entries(),
-                                    found.bytes()));
+            out.println("{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
+                    .formatted(found.hash(), found.revision(), found.entries(), found.bytes()));
             warn(source.warnings());
             warn(file.warnings());
         }
@@ -112,10 +106,11 @@ public final class NodeSnapshotCommand {
             file.read(new StateRestorer(storage));
             switch (KvStore.open(storage).view().etcdHash(revision, EtcdHash::update)) {
                 case KvHash.Hashed(var sum, var upTo, var compacted) ->
-                        out.printf(
-                                "{\"hash\":%d,\"hashRevision\":%d,\"compactRevision\":%d}%n",
-                                Integer.toUnsignedLong(sum), upTo, compacted);
-                case KvHash.Refused(var why) -> throw new IOException(EtcdError.of(why).text());
+                    out.printf(
+                            "{\"hash\":%d,\"hashRevision\":%d,\"compactRevision\":%d}%n",
+                            Integer.toUnsignedLong(sum), upTo, compacted);
+                case KvHash.Refused(var why) ->
+                    throw new IOException(EtcdError.of(why).text());
             }
         } finally {
             SnapshotRestorer.remove(folder);
@@ -130,13 +125,12 @@ public final class NodeSnapshotCommand {
         var flags = RestoreFlags.parse(args);
         var restored = new SnapshotRestorer(flags).from(snapshot);
         warn(restored.warnings());
-        err.println(
-                "restored snapshot %s at revision %d into %s, as member %s of the new cluster %s"
-                        .formatted(
-                                snapshot,
-                                restored.revision(),
-                                flags.dataDir(),
-                                restored.identity().member(),
-                                restored.identity().cluster()));
+        err.println("restored snapshot %s at revision %d into %s, as member %s of the new cluster %s"
+                .formatted(
+                        snapshot,
+                        restored.revision(),
+                        flags.dataDir(),
+                        restored.identity().member(),
+                        restored.identity().cluster()));
     }
 }

@@ -16,37 +16,32 @@ import turtlelab.node.discovery.BootstrapFlags;
  * 3.5.
  */
 record RestoreFlags(
-        BootstrapFlags bootstrap,
-        Path dataDir,
-        Path walDir,
-        boolean skipHashCheck,
-        SnapshotRestorer.Bump bump) {
+        BootstrapFlags bootstrap, Path dataDir, Path walDir, boolean skipHashCheck, SnapshotRestorer.Bump bump) {
     /** The index has 39 bits for a revision, and the cluster needs room after the bump. */
     private static final long MAX_BUMP = 500_000_000_000L;
 
     private static final String URL = "http://localhost:2380";
-    private static final Map<String, String> DEFAULTS =
-            Map.of(
-                    "name",
-                    "default",
-                    "initial-cluster",
-                    "default=" + URL,
-                    "initial-cluster-token",
-                    "etcd-cluster",
-                    "initial-advertise-peer-urls",
-                    URL,
-                    "data-dir",
-                    "",
-                    "wal-dir",
-                    "",
-                    "skip-hash-check",
-                    "false",
-                    "initial-memory-map-size",
-                    "0",
-                    "bump-revision",
-                    "0",
-                    "mark-compacted",
-                    "false");
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "name",
+            "default",
+            "initial-cluster",
+            "default=" + URL,
+            "initial-cluster-token",
+            "etcd-cluster",
+            "initial-advertise-peer-urls",
+            URL,
+            "data-dir",
+            "",
+            "wal-dir",
+            "",
+            "skip-hash-check",
+            "false",
+            "initial-memory-map-size",
+            "0",
+            "bump-revision",
+            "0",
+            "mark-compacted",
+            "false");
     private static final Set<String> BOOLEAN_FLAGS = Set.of("skip-hash-check", "mark-compacted");
 
     /**
@@ -63,10 +58,8 @@ record RestoreFlags(
         var data = values.getOrDefault("data-dir", "");
         var dataDir = Path.of(data.isEmpty() ? name + ".etcd" : data);
         var wal = values.getOrDefault("wal-dir", "");
-        var list =
-                new BootstrapFlags.InitialList(
-                        values.getOrDefault("initial-cluster", ""),
-                        values.getOrDefault("initial-cluster-token", ""));
+        var list = new BootstrapFlags.InitialList(
+                values.getOrDefault("initial-cluster", ""), values.getOrDefault("initial-cluster-token", ""));
         var urls = UrlSet.parse(values.getOrDefault("initial-advertise-peer-urls", ""));
         return new RestoreFlags(
                 new BootstrapFlags(name, urls, list, false),
@@ -74,8 +67,7 @@ record RestoreFlags(
                 wal.isEmpty() ? dataDir.resolve("member").resolve("wal") : Path.of(wal),
                 bool(values, "skip-hash-check"),
                 new SnapshotRestorer.Bump(
-                        revisions(values.getOrDefault("bump-revision", "")),
-                        bool(values, "mark-compacted")));
+                        revisions(values.getOrDefault("bump-revision", "")), bool(values, "mark-compacted")));
     }
 
     private static void parseFlag(String arg, Iterator<String> rest, Map<String, String> values) {
@@ -103,11 +95,10 @@ record RestoreFlags(
         if ((bump.revisions() > 0) == bump.marksCompacted()) {
             return Optional.empty();
         }
-        return Optional.of(
-                "etcd needs --bump-revision and --mark-compacted together: "
-                        + (bump.marksCompacted()
-                                ? "without a bump, clients may see a revision twice"
-                                : "without the mark, watchers keep their stale caches"));
+        return Optional.of("etcd needs --bump-revision and --mark-compacted together: "
+                + (bump.marksCompacted()
+                        ? "without a bump, clients may see a revision twice"
+                        : "without the mark, watchers keep their stale caches"));
     }
 
     private static boolean bool(Map<String, String> values, String name) {
@@ -118,8 +109,7 @@ record RestoreFlags(
     private static long revisions(String text) {
         long revisions = GoText.parseInt(text).orElse(-1);
         if (revisions < 0 || revisions > MAX_BUMP) {
-            throw new IllegalArgumentException(
-                    "--bump-revision must be a number of revisions, at most " + MAX_BUMP);
+            throw new IllegalArgumentException("--bump-revision must be a number of revisions, at most " + MAX_BUMP);
         }
         return revisions;
     }

@@ -68,10 +68,9 @@ final class SnapshotReadAhead implements StateSnapshotSink {
         try {
             source.writeTo(this);
         } catch (IOException | RuntimeException | Error failure) {
-            steps.add(
-                    _ -> {
-                        throw failure;
-                    });
+            steps.add(_ -> {
+                throw failure;
+            });
         } finally {
             Uninterruptibles.putUninterruptibly(ready, new Batch(steps, true));
         }

@@ -96,10 +96,10 @@ final class SnapshotRestorer {
      */
     private long make(Path target, SnapshotFile file, NodeIdentity identity) throws IOException {
         boolean exists = Files.exists(target);
-        var parent = exists ? target : Objects.requireNonNull(target.toAbsolutePath().getParent());
+        var parent =
+                exists ? target : Objects.requireNonNull(target.toAbsolutePath().getParent());
         Files.createDirectories(parent);
-        var tempDir =
-                Files.createTempDirectory(parent, exists ? PART : target.getFileName() + PART);
+        var tempDir = Files.createTempDirectory(parent, exists ? PART : target.getFileName() + PART);
         try {
             var revision = fill(tempDir, walIn(tempDir), file, identity, flags.bump());
             if (exists) {
@@ -117,8 +117,8 @@ final class SnapshotRestorer {
     /** Moves {@code member} last, since a node takes that for a complete directory. */
     private static void moveContent(Path from, Path to) throws IOException {
         try (var files = Files.list(from)) {
-            for (var file :
-                    files.sorted(Comparator.comparing(it -> it.endsWith("member"))).toList()) {
+            for (var file : files.sorted(Comparator.comparing(it -> it.endsWith("member")))
+                    .toList()) {
                 Files.move(file, to.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
             }
         }
@@ -131,7 +131,7 @@ final class SnapshotRestorer {
             case BootstrapDecision.NewCluster(var identity) -> identity;
             case BootstrapDecision.Refused(var reason) -> throw new IOException(reason);
             case BootstrapDecision.Restart _, BootstrapDecision.Join _ ->
-                    throw new IllegalStateException("a restored member must bootstrap a cluster");
+                throw new IllegalStateException("a restored member must bootstrap a cluster");
         };
     }
 
@@ -139,14 +139,11 @@ final class SnapshotRestorer {
      * The log starts after the state, as if truncated there: the snapshot's data is in no entry, so
      * a member that joins later must get a snapshot.
      */
-    static long fill(Path tempDir, Path wal, SnapshotFile file, NodeIdentity identity, Bump bump)
-            throws IOException {
+    static long fill(Path tempDir, Path wal, SnapshotFile file, NodeIdentity identity, Bump bump) throws IOException {
         try (var data = DataDir.open(tempDir)) {
             var members = members(identity.initialMembers());
             var begin = new LogPosition(identity.initialMembers().size(), FIRST_TERM);
-            var metadata =
-                    new SnapshotMetadata(
-                            begin.index(), begin.term(), MembershipCodec.encode(members));
+            var metadata = new SnapshotMetadata(begin.index(), begin.term(), MembershipCodec.encode(members));
             long revision;
             try (var storage = Storage.open(data.member().resolve("state.mv"))) {
                 var stateRestorer = new StateRestorer(storage);
@@ -173,8 +170,7 @@ final class SnapshotRestorer {
     private static Membership members(List<Peer> peers) {
         var membership = Membership.EMPTY;
         for (var peer : peers) {
-            membership =
-                    membership.after(new MembershipChange.AddVoter(peer.id(), peer.peerUrls()));
+            membership = membership.after(new MembershipChange.AddVoter(peer.id(), peer.peerUrls()));
         }
         return membership;
     }

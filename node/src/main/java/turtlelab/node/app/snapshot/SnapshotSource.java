@@ -23,8 +23,7 @@ import turtlelab.node.storage.files.DiskFolder;
  * The snapshot file that an argument names: itself, or a temporary export of a stopped turtled's
  * data dir.
  */
-record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary)
-        implements Closeable {
+record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary) implements Closeable {
     /** Takes a snapshot, a data dir, or the {@code member/snap/db} that etcd would have in it. */
     static SnapshotSource of(Path path) throws IOException {
         var state = memberFolder(path);
@@ -49,11 +48,7 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
         }
         boolean isFile = Files.isRegularFile(path) && !path.endsWith(DataDirValidator.STATE_FILE);
         return Stream.of(folder.resolve("member"), folder)
-                .filter(
-                        it ->
-                                !isFile
-                                        && Files.isRegularFile(
-                                                it.resolve(DataDirValidator.STATE_FILE)))
+                .filter(it -> !isFile && Files.isRegularFile(it.resolve(DataDirValidator.STATE_FILE)))
                 .findFirst();
     }
 
@@ -64,36 +59,28 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
             Files.copy(member.resolve(DataDirValidator.STATE_FILE), copy);
             log = inspect(member.resolve("wal"));
         }
-        long applied =
-                StateFileSummary.inspect(new DiskFolder(work), DataDirValidator.STATE_FILE)
-                        .metadata()
-                        .index();
+        long applied = StateFileSummary.inspect(new DiskFolder(work), DataDirValidator.STATE_FILE)
+                .metadata()
+                .index();
         if (applied == 0) {
             throw new IOException(member + " holds no data yet");
         }
         var file = work.resolve("snapshot.db");
         try (var storage = open(copy);
                 var snapshot = storage.snapshot(storage.metadata());
-                var out =
-                        FileChannel.open(
-                                file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            SnapshotExport.send(
-                    snapshot,
-                    (chunk, _) -> {
-                        while (chunk.hasRemaining()) {
-                            out.write(chunk);
-                        }
-                    });
+                var out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            SnapshotExport.send(snapshot, (chunk, _) -> {
+                while (chunk.hasRemaining()) {
+                    out.write(chunk);
+                }
+            });
         }
         Files.delete(copy);
         boolean isComplete = log.filter(it -> it.last().index() <= applied).isPresent();
-        var warning =
-                "%s: its state ends at index %d of the log, and later writes may be only in its"
-                        + " WAL. To include them, start the member and use `etcdctl snapshot save`";
+        var warning = "%s: its state ends at index %d of the log, and later writes may be only in its"
+                + " WAL. To include them, start the member and use `etcdctl snapshot save`";
         return new SnapshotSource(
-                file,
-                isComplete ? List.of() : List.of(warning.formatted(member, applied)),
-                Optional.of(work));
+                file, isComplete ? List.of() : List.of(warning.formatted(member, applied)), Optional.of(work));
     }
 
     private static Storage open(Path copy) throws IOException {
@@ -108,12 +95,8 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
             return () -> {};
         }
         return DirectoryLock.tryAcquire(member)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        ("a turtled runs on %s: stop it,"
-                                                        + " or use `etcdctl snapshot save`")
-                                                .formatted(member)));
+                .orElseThrow(() -> new IOException(
+                        ("a turtled runs on %s: stop it," + " or use `etcdctl snapshot save`").formatted(member)));
     }
 
     /** Empty if the WAL is elsewhere or damaged. */

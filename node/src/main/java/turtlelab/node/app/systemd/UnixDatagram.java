@@ -51,8 +51,7 @@ final class UnixDatagram {
      */
     static void send(String path, String text) throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw new IOException(
-                    "%s: Unix datagram sockets are supported only on Linux".formatted(path));
+            throw new IOException("%s: Unix datagram sockets are supported only on Linux".formatted(path));
         }
         try (var arena = Arena.ofConfined()) {
             new Call(arena, path).send(text.getBytes(UTF_8));
@@ -99,8 +98,7 @@ final class UnixDatagram {
             return address;
         }
 
-        private int invoke(String function, long a, long b, long c, long d, long e, long f)
-                throws IOException {
+        private int invoke(String function, long a, long b, long c, long d, long e, long f) throws IOException {
             var code = LINKER.defaultLookup().find(function).orElseThrow();
             int result;
             try {
@@ -112,9 +110,7 @@ final class UnixDatagram {
             }
             if (result < 0) {
                 var errno = CALL_STATE.varHandle(PathElement.groupElement("errno"));
-                throw new IOException(
-                        "%s: %s failed, errno %d"
-                                .formatted(path, function, (int) errno.get(state, 0L)));
+                throw new IOException("%s: %s failed, errno %d".formatted(path, function, (int) errno.get(state, 0L)));
             }
             return result;
         }

@@ -14,15 +14,14 @@ public final class LogThrottle {
     private static final int MAX_TRACKED = 256;
 
     private final TimeSource time;
-    private final Map<String, Long> quietUntil =
-            new LinkedHashMap<>() {
-                private static final long serialVersionUID = 1;
+    private final Map<String, Long> quietUntil = new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1;
 
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-                    return size() > MAX_TRACKED;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+            return size() > MAX_TRACKED;
+        }
+    };
 
     public LogThrottle(TimeSource time) {
         this.time = time;

@@ -26,14 +26,13 @@ public final class ThreadWorkerFactory implements WorkerFactory {
         private final ThreadPoolExecutor thread;
 
         ThreadWorker(String name, int capacity) {
-            thread =
-                    new ThreadPoolExecutor(
-                            1,
-                            1,
-                            0,
-                            TimeUnit.SECONDS,
-                            new LinkedBlockingQueue<>(capacity),
-                            Thread.ofPlatform().daemon().name(name).factory());
+            thread = new ThreadPoolExecutor(
+                    1,
+                    1,
+                    0,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(capacity),
+                    Thread.ofPlatform().daemon().name(name).factory());
         }
 
         @Override
@@ -68,11 +67,7 @@ public final class ThreadWorkerFactory implements WorkerFactory {
         private volatile boolean closed;
 
         PeriodicThread(String name, Duration interval, Runnable action) {
-            thread =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name(name)
-                            .start(() -> run(interval.toNanos(), action));
+            thread = Thread.ofPlatform().daemon().name(name).start(() -> run(interval.toNanos(), action));
         }
 
         @Override

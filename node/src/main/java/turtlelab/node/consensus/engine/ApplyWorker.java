@@ -41,8 +41,7 @@ public final class ApplyWorker {
         /** An action submitted by the state machine's owner. */
         record Run(Runnable action) implements Task {}
 
-        record Install(long transfer, RaftSnapshotMeta metadata, RaftSnapshotWriter writer)
-                implements Task {}
+        record Install(long transfer, RaftSnapshotMeta metadata, RaftSnapshotWriter writer) implements Task {}
     }
 
     /**
@@ -51,8 +50,7 @@ public final class ApplyWorker {
      */
     public void run(List<Task> tasks, Consumer<EngineEvent> done) {
         if (!busy.compareAndSet(false, true)) {
-            throw new IllegalStateException(
-                    "the state is being changed concurrently, or an earlier apply failed");
+            throw new IllegalStateException("the state is being changed concurrently, or an earlier apply failed");
         }
         runExclusively(tasks, done);
         busy.set(false);
@@ -91,8 +89,7 @@ public final class ApplyWorker {
             return;
         }
         if (entry.index() != applied + 1) {
-            throw new IllegalStateException(
-                    "entry " + entry.index() + " is next to apply, but state is at " + applied);
+            throw new IllegalStateException("entry " + entry.index() + " is next to apply, but state is at " + applied);
         }
         if (entry.kind() == EntryKind.MEMBERSHIP) {
             change(entry);
@@ -112,8 +109,7 @@ public final class ApplyWorker {
             var applied = new AppliedChange(proposal.change(), proposal.context(), refusal);
             machine.changeMembership(entry, applied, membership);
         } catch (MalformedMessageException e) {
-            throw new IllegalStateException(
-                    "entry " + entry.index() + " is not a valid membership change", e);
+            throw new IllegalStateException("entry " + entry.index() + " is not a valid membership change", e);
         }
     }
 

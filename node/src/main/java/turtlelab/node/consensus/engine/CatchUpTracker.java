@@ -68,9 +68,7 @@ final class CatchUpTracker {
             LOG.warn("{} needs another snapshot: the entries after the last one are gone", to);
             return false;
         }
-        var route =
-                new OutgoingSnapshot.Route(
-                        config.raft().self(), to, follower.snapshot.term(), transfer);
+        var route = new OutgoingSnapshot.Route(config.raft().self(), to, follower.snapshot.term(), transfer);
         follower.backfill = new LogBackfill(config, ports, route, progress.next() - 1);
         return true;
     }
@@ -81,10 +79,9 @@ final class CatchUpTracker {
         for (var follower : followers.entrySet()) {
             var progress = raft.progressOf(follower.getKey());
             if (progress != null && !follower.getValue().isAbandoned) {
-                upTo =
-                        Math.min(
-                                upTo,
-                                Math.max(progress.match(), follower.getValue().snapshot.index()));
+                upTo = Math.min(
+                        upTo,
+                        Math.max(progress.match(), follower.getValue().snapshot.index()));
             }
         }
         return upTo;
@@ -95,19 +92,18 @@ final class CatchUpTracker {
     }
 
     void read(EngineEvent.EntriesRead read) {
-        followers.forEach(
-                (to, follower) -> {
-                    var backfill = follower.backfill;
-                    if (backfill == null || backfill.transfer() != read.transfer()) {
-                        return;
-                    }
-                    if (read.entries().isEmpty()) {
-                        abandon(to, follower);
-                    } else {
-                        backfill.send(read.entries());
-                        follower.backlogBytes -= bytesOf(read.entries());
-                    }
-                });
+        followers.forEach((to, follower) -> {
+            var backfill = follower.backfill;
+            if (backfill == null || backfill.transfer() != read.transfer()) {
+                return;
+            }
+            if (read.entries().isEmpty()) {
+                abandon(to, follower);
+            } else {
+                backfill.send(read.entries());
+                follower.backlogBytes -= bytesOf(read.entries());
+            }
+        });
     }
 
     void refused(RaftMessage.AppendRefused refused) {
@@ -122,15 +118,14 @@ final class CatchUpTracker {
     }
 
     void tick() {
-        followers.forEach(
-                (to, follower) -> {
-                    var progress = raft.progressOf(to);
-                    if (progress == null || !progress.active()) {
-                        endBackfill(to, follower);
-                    } else if (follower.backfill != null) {
-                        follower.backfill.tick();
-                    }
-                });
+        followers.forEach((to, follower) -> {
+            var progress = raft.progressOf(to);
+            if (progress == null || !progress.active()) {
+                endBackfill(to, follower);
+            } else if (follower.backfill != null) {
+                follower.backfill.tick();
+            }
+        });
     }
 
     /** Follows the core after each of its batches, with the entries that it committed. */

@@ -12,12 +12,7 @@ import turtlelab.node.consensus.raft.RaftRules;
  * @param keptInLog entries that stay on disk although the state has them, for slow followers
  */
 public record EngineConfig(
-        RaftConfig raft,
-        RaftRules rules,
-        int chunkBytes,
-        int chunksInFlight,
-        int snapshotBytesPerTick,
-        int keptInLog) {
+        RaftConfig raft, RaftRules rules, int chunkBytes, int chunksInFlight, int snapshotBytesPerTick, int keptInLog) {
 
     /**
      * Chunks of 256 KiB, four in flight, 50 MB/s at ticks of 10 ms, 5000 entries kept as in etcd.
@@ -27,8 +22,7 @@ public record EngineConfig(
     }
 
     public EngineConfig withRules(RaftRules other) {
-        return new EngineConfig(
-                raft, other, chunkBytes, chunksInFlight, snapshotBytesPerTick, keptInLog);
+        return new EngineConfig(raft, other, chunkBytes, chunksInFlight, snapshotBytesPerTick, keptInLog);
     }
 
     /** A copy whose window may grow as large as that of appends, for links with high latency. */

@@ -32,8 +32,7 @@ public sealed interface EngineEvent {
     /**
      * @param term 0, or the only term in which it may be accepted
      */
-    record ProposeChange(
-            MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused)
+    record ProposeChange(MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused)
             implements EngineEvent {}
 
     record ReadIndex(ReadCallback callback) implements EngineEvent {}

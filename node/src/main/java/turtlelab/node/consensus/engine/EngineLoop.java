@@ -46,11 +46,7 @@ public final class EngineLoop {
     /**
      * @param random seeds the request IDs, so it must differ each time the node starts
      */
-    public EngineLoop(
-            EngineConfig config,
-            EnginePorts ports,
-            RandomGenerator random,
-            RaftInitialState start) {
+    public EngineLoop(EngineConfig config, EnginePorts ports, RandomGenerator random, RaftInitialState start) {
         this.config = config;
         this.ports = ports;
         this.lastId = random.nextLong() << RUN_SHIFT;
@@ -78,8 +74,7 @@ public final class EngineLoop {
             }
             case EngineEvent.ElectionTimeout _ -> raft.step(new RaftInput.ElectionTimeout());
             case EngineEvent.Arrived(var message) -> received(message);
-            case EngineEvent.Unreachable(var member) ->
-                    raft.step(new RaftInput.PeerUnreachable(member));
+            case EngineEvent.Unreachable(var member) -> raft.step(new RaftInput.PeerUnreachable(member));
             case EngineEvent.Propose _ -> {}
             case EngineEvent.ProposeChange propose -> propose(propose);
             case EngineEvent.ReadIndex(var callback) -> {
@@ -90,8 +85,7 @@ public final class EngineLoop {
                 requests.transfer(++lastId, callback);
                 raft.step(new RaftInput.TransferRequested(lastId, to));
             }
-            case EngineEvent.RunOnApply(var action) ->
-                    ports.apply().accept(new ApplyWorker.Task.Run(action));
+            case EngineEvent.RunOnApply(var action) -> ports.apply().accept(new ApplyWorker.Task.Run(action));
             case EngineEvent.Inspect(var observer) -> observer.run();
             case EngineEvent.Persisted(var task) -> {
                 gate.persisted(task);
@@ -180,12 +174,10 @@ public final class EngineLoop {
     /** Fails an event that was still queued at shutdown. */
     public void refuse(EngineEvent event) {
         switch (event) {
-            case EngineEvent.Propose(_, var refused) -> refused.accept(RaftRefusal.STOPPED);
-            case EngineEvent.ProposeChange(_, _, _, var refused) ->
-                    refused.accept(RaftRefusal.STOPPED);
+            case EngineEvent.Propose(var _, var refused) -> refused.accept(RaftRefusal.STOPPED);
+            case EngineEvent.ProposeChange(var _, var _, var _, var refused) -> refused.accept(RaftRefusal.STOPPED);
             case EngineEvent.ReadIndex(var callback) -> callback.refused(RaftRefusal.STOPPED);
-            case EngineEvent.TransferLeader(_, var callback) ->
-                    callback.refused(RaftRefusal.STOPPED);
+            case EngineEvent.TransferLeader(var _, var callback) -> callback.refused(RaftRefusal.STOPPED);
             default -> {}
         }
     }
@@ -231,8 +223,7 @@ public final class EngineLoop {
     }
 
     private void propose(EngineEvent.ProposeChange propose) {
-        if (propose.term() != 0
-                && !(raft.isLeader() && raft.hardState().term() == propose.term())) {
+        if (propose.term() != 0 && !(raft.isLeader() && raft.hardState().term() == propose.term())) {
             propose.refused().accept(RaftRefusal.NOT_LEADER);
             return;
         }
@@ -254,8 +245,8 @@ public final class EngineLoop {
      */
     private void release(EngineEvent.Applied applied) {
         long tail = applied.upTo() - config.keptInLog();
-        long unneeded =
-                Math.min(catchUps.maxReleasable(), Math.max(tail, raft.log().start().index()));
+        long unneeded = Math.min(
+                catchUps.maxReleasable(), Math.max(tail, raft.log().start().index()));
         long upTo = Math.min(applied.durable(), unneeded);
         if (applied.durable() > durable && upTo > released) {
             released = upTo;

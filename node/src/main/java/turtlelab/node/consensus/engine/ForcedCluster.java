@@ -52,11 +52,10 @@ public final class ForcedCluster {
             var data = ChangeCodec.encode(change, Bytes.EMPTY);
             entries.add(new RaftEntry(last + 1 + entries.size(), term, EntryKind.MEMBERSHIP, data));
         }
-        LOG.warn(
-                "forcing a new cluster: from now on {} is its only member, all others are removed",
-                self);
+        LOG.warn("forcing a new cluster: from now on {} is its only member, all others are removed", self);
         if (state.position().index() > found.last().index()) {
-            log.restart(state.position(), new HardState(term, self, state.position().index()));
+            log.restart(
+                    state.position(), new HardState(term, self, state.position().index()));
         }
         log.append(new HardState(term, self, entries.getLast().index()), entries);
         log.sync();
@@ -90,12 +89,11 @@ public final class ForcedCluster {
     private static Membership membership(LogStore log, LogStore.Recovered found, AppliedState state)
             throws IOException {
         var changes = new ArrayList<RaftEntry>();
-        Consumer<RaftEntry> collect =
-                entry -> {
-                    if (entry.kind() == EntryKind.MEMBERSHIP && entry.index() > state.index()) {
-                        changes.add(entry);
-                    }
-                };
+        Consumer<RaftEntry> collect = entry -> {
+            if (entry.kind() == EntryKind.MEMBERSHIP && entry.index() > state.index()) {
+                changes.add(entry);
+            }
+        };
         log.replay(state.index() + 1, collect);
         found.entries().forEach(collect);
         var membership = state.membership();
@@ -110,8 +108,7 @@ public final class ForcedCluster {
             var change = ChangeCodec.decode(entry.data()).change();
             return membership.refusal(change).isPresent() ? membership : membership.after(change);
         } catch (MalformedMessageException e) {
-            throw new IOException(
-                    "entry " + entry.index() + " of the log is not a valid membership change", e);
+            throw new IOException("entry " + entry.index() + " of the log is not a valid membership change", e);
         }
     }
 }

@@ -84,19 +84,14 @@ final class IncomingSnapshot {
         accepted += chunk.data().length();
         installing = chunk.last();
         ports.snapshots()
-                .accept(
-                        new SnapshotWorker.Task.Write(
-                                chunk.transfer(), writer, chunk.data(), accepted, chunk.last()));
+                .accept(new SnapshotWorker.Task.Write(chunk.transfer(), writer, chunk.data(), accepted, chunk.last()));
     }
 
     void written(long size, boolean last) {
         written = Math.max(written, size);
         respond(Stage.RECEIVING);
         if (last && writer != null) {
-            ports.apply()
-                    .accept(
-                            new ApplyWorker.Task.Install(
-                                    offer.transfer(), offer.metadata(), writer));
+            ports.apply().accept(new ApplyWorker.Task.Install(offer.transfer(), offer.metadata(), writer));
             writer = null;
         }
     }
@@ -104,8 +99,7 @@ final class IncomingSnapshot {
     /** Reports the progress to the sender. */
     void respond(Stage stage) {
         RaftMessage response =
-                new SnapshotResponse(
-                        offer.to(), offer.from(), offer.term(), offer.transfer(), stage, written);
+                new SnapshotResponse(offer.to(), offer.from(), offer.term(), offer.transfer(), stage, written);
         ports.transport().send(offer.from(), response);
     }
 

@@ -29,8 +29,7 @@ final class LogBackfill {
     private record Sent(long lastIndex, SendWindow.Flight flight) {}
 
     /** Continues after an entry of the leader's term. */
-    LogBackfill(
-            EngineConfig config, EnginePorts ports, OutgoingSnapshot.Route route, long previous) {
+    LogBackfill(EngineConfig config, EnginePorts ports, OutgoingSnapshot.Route route, long previous) {
         this.config = config;
         this.ports = ports;
         this.route = route;
@@ -44,9 +43,7 @@ final class LogBackfill {
 
     /** Whether the follower's refusal of an append shows that one of this stream was lost. */
     boolean isLost(RaftMessage.AppendRefused refused, long match) {
-        return refused.term() == route.term()
-                && refused.previous() > match
-                && refused.previous() <= lastSent;
+        return refused.term() == route.term() && refused.previous() > match && refused.previous() <= lastSent;
     }
 
     /** Takes note of the follower's progress, and reads on if the window allows. */
@@ -94,14 +91,8 @@ final class LogBackfill {
     }
 
     private void append(List<RaftEntry> entries) {
-        var append =
-                new RaftMessage.AppendEntries(
-                        route.from(),
-                        route.to(),
-                        route.term(),
-                        previous(),
-                        entries,
-                        lastSent + entries.size());
+        var append = new RaftMessage.AppendEntries(
+                route.from(), route.to(), route.term(), previous(), entries, lastSent + entries.size());
         ports.transport().send(route.to(), append);
     }
 

@@ -41,16 +41,12 @@ public final class LogReplay {
      * @return the new applied state
      * @throws IllegalStateException when entries between state and log are missing
      */
-    public static AppliedState into(AppliedState state, LogStore log, BatchApplier applier)
-            throws IOException {
+    public static AppliedState into(AppliedState state, LogStore log, BatchApplier applier) throws IOException {
         var replay = new LogReplay(applier, state);
         log.replay(state.index() + 1, replay::add);
         replay.apply();
         if (replay.reached.index() > state.index()) {
-            LOG.info(
-                    "replayed entries {} to {} of the log",
-                    state.index() + 1,
-                    replay.reached.index());
+            LOG.info("replayed entries {} to {} of the log", state.index() + 1, replay.reached.index());
         }
         return replay.reached;
     }
@@ -71,13 +67,11 @@ public final class LogReplay {
             return;
         }
         var last = batch.getLast().position();
-        applier.run(
-                List.of(new ApplyWorker.Task.Apply(List.copyOf(batch))),
-                event -> {
-                    if (event instanceof EngineEvent.Applied applied) {
-                        reached = new AppliedState(last, applied.membership());
-                    }
-                });
+        applier.run(List.of(new ApplyWorker.Task.Apply(List.copyOf(batch))), event -> {
+            if (event instanceof EngineEvent.Applied applied) {
+                reached = new AppliedState(last, applied.membership());
+            }
+        });
         batch.clear();
         batchBytes = 0;
     }

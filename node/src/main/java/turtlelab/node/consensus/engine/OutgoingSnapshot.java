@@ -38,8 +38,7 @@ final class OutgoingSnapshot {
     private int quietTicks;
     private int ticksSinceSent;
 
-    OutgoingSnapshot(
-            EngineConfig config, EnginePorts ports, Route route, RaftSnapshotReader reader) {
+    OutgoingSnapshot(EngineConfig config, EnginePorts ports, Route route, RaftSnapshotReader reader) {
         this.config = config;
         this.send = message -> ports.transport().send(message.to(), message);
         this.work = ports.snapshots();
@@ -105,23 +104,11 @@ final class OutgoingSnapshot {
         complete = last;
         var crc = new CRC32C();
         crc.update(data.raw(), 0, data.length());
-        var chunk =
-                new SnapshotChunk(
-                        route.from(),
-                        route.to(),
-                        route.term(),
-                        route.transfer(),
-                        size,
-                        data,
-                        (int) crc.getValue(),
-                        last);
+        var chunk = new SnapshotChunk(
+                route.from(), route.to(), route.term(), route.transfer(), size, data, (int) crc.getValue(), last);
         size += data.length();
         budget -= data.length();
-        unacked.addLast(
-                new Sent(
-                        chunk,
-                        new SendWindow.Flight(data.length(), size - acknowledged, now),
-                        false));
+        unacked.addLast(new Sent(chunk, new SendWindow.Flight(data.length(), size - acknowledged, now), false));
         ticksSinceSent = 0;
         send.accept(chunk);
         readMore();
@@ -165,25 +152,14 @@ final class OutgoingSnapshot {
     }
 
     private void offer() {
-        send.accept(
-                new RaftMessage.SnapshotOffer(
-                        route.from(),
-                        route.to(),
-                        route.term(),
-                        route.transfer(),
-                        reader.metadata()));
+        send.accept(new RaftMessage.SnapshotOffer(
+                route.from(), route.to(), route.term(), route.transfer(), reader.metadata()));
     }
 
     private void readMore() {
-        if (wanted
-                && !reading
-                && !complete
-                && budget > 0
-                && sendWindow.hasRoom(size - acknowledged)) {
+        if (wanted && !reading && !complete && budget > 0 && sendWindow.hasRoom(size - acknowledged)) {
             reading = true;
-            work.accept(
-                    new SnapshotWorker.Task.Read(
-                            route.transfer(), reader, sendWindow.nextChunkBytes()));
+            work.accept(new SnapshotWorker.Task.Read(route.transfer(), reader, sendWindow.nextChunkBytes()));
         }
     }
 }

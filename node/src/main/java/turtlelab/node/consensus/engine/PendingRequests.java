@@ -18,16 +18,14 @@ import turtlelab.node.consensus.raft.Ready;
 final class PendingRequests {
     private static final int MAX_FORWARDED = 4096;
 
-    private final Map<Long, List<Consumer<RaftRefusal>>> proposals =
-            new LinkedHashMap<>() {
-                private static final long serialVersionUID = 1;
+    private final Map<Long, List<Consumer<RaftRefusal>>> proposals = new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1;
 
-                @Override
-                protected boolean removeEldestEntry(
-                        Map.Entry<Long, List<Consumer<RaftRefusal>>> eldest) {
-                    return size() > MAX_FORWARDED;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Long, List<Consumer<RaftRefusal>>> eldest) {
+            return size() > MAX_FORWARDED;
+        }
+    };
     private final Map<Long, ReadCallback> reads = new HashMap<>();
     private final Map<Long, TransferCallback> transfers = new HashMap<>();
 

@@ -38,18 +38,13 @@ public final class RaftRecovery {
         store.sync();
         long commit = Math.max(hard.commit(), position.index());
         long known = Math.min(commit, found.last().index());
-        return FirstEntry.withheld(
-                new RaftInitialState(
-                        new HardState(hard.term(), hard.vote(), known),
-                        found.start(),
-                        found.entries(),
-                        state));
+        return FirstEntry.withheld(new RaftInitialState(
+                new HardState(hard.term(), hard.vote(), known), found.start(), found.entries(), state));
     }
 
     static DataLossException missing(long state, long log) {
         return new DataLossException(
-                "state ends at entry %d, but the log begins after %d: one of them is lost"
-                        .formatted(state, log));
+                "state ends at entry %d, but the log begins after %d: one of them is lost".formatted(state, log));
     }
 
     private static long termAt(LogStore.Recovered found, long index) {
@@ -57,7 +52,9 @@ public final class RaftRecovery {
             return found.start().term();
         }
         long offset = index - found.start().index() - 1;
-        return offset < found.entries().size() ? found.entries().get((int) offset).term() : -1;
+        return offset < found.entries().size()
+                ? found.entries().get((int) offset).term()
+                : -1;
     }
 
     /**

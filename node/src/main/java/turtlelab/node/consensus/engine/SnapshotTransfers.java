@@ -40,9 +40,8 @@ final class SnapshotTransfers {
 
     /** Requests a snapshot for a follower, unless one is already in progress. */
     void wanted(MemberId to, long transfer) {
-        boolean inProgress =
-                captures.containsKey(to)
-                        || outgoing.values().stream().anyMatch(sending -> sending.to().equals(to));
+        boolean inProgress = captures.containsKey(to)
+                || outgoing.values().stream().anyMatch(sending -> sending.to().equals(to));
         if (!inProgress) {
             captures.put(to, transfer);
             backingOff.add(to);
@@ -60,9 +59,7 @@ final class SnapshotTransfers {
             backingOff.clear();
             backoff.forgetAll();
             for (var sending : outgoing.values()) {
-                LOG.info(
-                        "the snapshot for {} is cancelled: this member is no longer the leader",
-                        sending.to());
+                LOG.info("the snapshot for {} is cancelled: this member is no longer the leader", sending.to());
                 sending.close();
             }
             outgoing.clear();
@@ -73,17 +70,16 @@ final class SnapshotTransfers {
     Optional<MemberId> captured(EngineEvent.Captured captured) {
         var to = wantedBy(captured.transfer());
         if (to == null) {
-            ports.snapshots()
-                    .accept(
-                            new SnapshotWorker.Task.CloseReader(
-                                    captured.transfer(), captured.reader()));
+            ports.snapshots().accept(new SnapshotWorker.Task.CloseReader(captured.transfer(), captured.reader()));
             return Optional.empty();
         }
         captures.remove(to);
-        LOG.info("sending {} a snapshot as of {}", to, captured.reader().metadata().index());
+        LOG.info(
+                "sending {} a snapshot as of {}",
+                to,
+                captured.reader().metadata().index());
         var route = new OutgoingSnapshot.Route(config.raft().self(), to, term, captured.transfer());
-        outgoing.put(
-                captured.transfer(), new OutgoingSnapshot(config, ports, route, captured.reader()));
+        outgoing.put(captured.transfer(), new OutgoingSnapshot(config, ports, route, captured.reader()));
         return Optional.of(to);
     }
 
@@ -163,10 +159,7 @@ final class SnapshotTransfers {
             var to = waiting.next();
             if (backoff.isOver(to)) {
                 waiting.remove();
-                ports.apply()
-                        .accept(
-                                new ApplyWorker.Task.Capture(
-                                        Objects.requireNonNull(captures.get(to))));
+                ports.apply().accept(new ApplyWorker.Task.Capture(Objects.requireNonNull(captures.get(to))));
             }
         }
     }
@@ -191,11 +184,7 @@ final class SnapshotTransfers {
     private void abort(long transfer, String why) {
         var sending = outgoing.get(transfer);
         if (sending != null) {
-            LOG.warn(
-                    "the snapshot for {} failed after {} bytes: {}",
-                    sending.to(),
-                    sending.acknowledged(),
-                    why);
+            LOG.warn("the snapshot for {} failed after {} bytes: {}", sending.to(), sending.acknowledged(), why);
             end(sending, transfer, 0);
         }
     }

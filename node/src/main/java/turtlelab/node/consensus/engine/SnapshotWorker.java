@@ -34,8 +34,7 @@ public final class SnapshotWorker {
         /**
          * @param size of the snapshot after this chunk
          */
-        record Write(long transfer, RaftSnapshotWriter writer, Bytes data, long size, boolean last)
-                implements Task {}
+        record Write(long transfer, RaftSnapshotWriter writer, Bytes data, long size, boolean last) implements Task {}
 
         record CloseReader(long transfer, RaftSnapshotReader reader) implements Task {}
 
@@ -65,17 +64,16 @@ public final class SnapshotWorker {
         switch (task) {
             case Task.Read read -> done.accept(read(read));
             case Task.Open(var transfer, var metadata) ->
-                    done.accept(new EngineEvent.Opened(transfer, machine.receive(metadata)));
+                done.accept(new EngineEvent.Opened(transfer, machine.receive(metadata)));
             case Task.Write write -> {
                 write.writer().write(write.data().asByteBuffer());
                 if (write.last()) {
                     write.writer().seal();
                 }
-                done.accept(
-                        new EngineEvent.ChunkWritten(write.transfer(), write.size(), write.last()));
+                done.accept(new EngineEvent.ChunkWritten(write.transfer(), write.size(), write.last()));
             }
-            case Task.CloseReader(_, var reader) -> reader.close();
-            case Task.CloseWriter(_, var writer) -> writer.close();
+            case Task.CloseReader(var _, var reader) -> reader.close();
+            case Task.CloseWriter(var _, var writer) -> writer.close();
         }
     }
 

@@ -108,10 +108,9 @@ final class Candidate implements RoleHandler {
             return;
         }
         var own = state.log.last();
-        boolean isFirst =
-                own.equals(rival.last())
-                        ? state.self().compareTo(rival.from()) < 0
-                        : state.rules.upToDate(own, rival.last());
+        boolean isFirst = own.equals(rival.last())
+                ? state.self().compareTo(rival.from()) < 0
+                : state.rules.upToDate(own, rival.last());
         if (!isFirst && rank == Rank.FIRST) {
             state.timer.reset();
         }

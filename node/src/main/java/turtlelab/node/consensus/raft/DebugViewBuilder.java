@@ -25,12 +25,7 @@ record DebugViewBuilder(RaftState state, RoleHandler role) {
     private List<RaftDebugView.PeerIndexes> peers() {
         var peers = new ArrayList<RaftDebugView.PeerIndexes>();
         if (role instanceof Leader leader) {
-            leader.peers()
-                    .forEach(
-                            (id, it) ->
-                                    peers.add(
-                                            new RaftDebugView.PeerIndexes(
-                                                    id, it.next(), it.match())));
+            leader.peers().forEach((id, it) -> peers.add(new RaftDebugView.PeerIndexes(id, it.next(), it.match())));
         }
         return peers;
     }
@@ -39,8 +34,7 @@ record DebugViewBuilder(RaftState state, RoleHandler role) {
         int election = state.config.electionTicks();
         int timeout = state.timer.timeout();
         return role instanceof Leader leader
-                ? new RaftDebugView.Timer(
-                        leader.ticksUntilDue(), state.config.heartbeatTicks(), election)
+                ? new RaftDebugView.Timer(leader.ticksUntilDue(), state.config.heartbeatTicks(), election)
                 : new RaftDebugView.Timer(timeout - state.timer.elapsed(), timeout, election);
     }
 }

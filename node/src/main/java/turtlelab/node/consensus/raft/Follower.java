@@ -92,13 +92,8 @@ final class Follower implements RoleHandler {
         if (leader.isNone()) {
             state.out.refused(proposal.id(), RaftRefusal.NO_LEADER);
         } else {
-            state.out.send(
-                    new RaftMessage.ForwardedCommands(
-                            state.self(),
-                            leader,
-                            state.term(),
-                            proposal.id(),
-                            proposal.commands()));
+            state.out.send(new RaftMessage.ForwardedCommands(
+                    state.self(), leader, state.term(), proposal.id(), proposal.commands()));
         }
     }
 
@@ -108,14 +103,8 @@ final class Follower implements RoleHandler {
         if (leader.isNone()) {
             state.out.refused(proposal.id(), RaftRefusal.NO_LEADER);
         } else {
-            state.out.send(
-                    new RaftMessage.ForwardedChange(
-                            state.self(),
-                            leader,
-                            state.term(),
-                            proposal.id(),
-                            proposal.change(),
-                            proposal.context()));
+            state.out.send(new RaftMessage.ForwardedChange(
+                    state.self(), leader, state.term(), proposal.id(), proposal.change(), proposal.context()));
         }
     }
 
@@ -154,9 +143,7 @@ final class Follower implements RoleHandler {
     public void flush() {
         reads.flush();
         if (ackIndex >= 0 && !state.leader().isNone()) {
-            state.out.send(
-                    new RaftMessage.AppendAccepted(
-                            state.self(), state.leader(), state.term(), ackIndex));
+            state.out.send(new RaftMessage.AppendAccepted(state.self(), state.leader(), state.term(), ackIndex));
         }
         ackIndex = -1;
     }
@@ -196,7 +183,8 @@ final class Follower implements RoleHandler {
         if (append.previous().index() >= commit) {
             return append;
         }
-        int known = (int) Math.min(commit - append.previous().index(), append.entries().size());
+        int known = (int)
+                Math.min(commit - append.previous().index(), append.entries().size());
         return new RaftMessage.AppendEntries(
                 append.from(),
                 append.to(),
@@ -210,16 +198,13 @@ final class Follower implements RoleHandler {
         var previous = append.previous();
         var hint = state.log.lastUpTo(previous.index(), previous.term());
         state.out.send(
-                new RaftMessage.AppendRefused(
-                        state.self(), append.from(), state.term(), previous.index(), hint));
+                new RaftMessage.AppendRefused(state.self(), append.from(), state.term(), previous.index(), hint));
     }
 
     private void heartbeat(RaftMessage.Heartbeat beat) {
         state.commitTo(beat.commit());
         if (beat.round() > 0) {
-            state.out.send(
-                    new RaftMessage.HeartbeatResponse(
-                            state.self(), beat.from(), state.term(), beat.round()));
+            state.out.send(new RaftMessage.HeartbeatResponse(state.self(), beat.from(), state.term(), beat.round()));
         }
     }
 
@@ -229,14 +214,13 @@ final class Follower implements RoleHandler {
             return;
         }
         ackIndex = Math.max(ackIndex, state.commit());
-        state.out.send(
-                new RaftMessage.SnapshotResponse(
-                        state.self(),
-                        offer.from(),
-                        state.term(),
-                        offer.transfer(),
-                        RaftMessage.SnapshotResponse.Stage.REJECTED,
-                        0));
+        state.out.send(new RaftMessage.SnapshotResponse(
+                state.self(),
+                offer.from(),
+                state.term(),
+                offer.transfer(),
+                RaftMessage.SnapshotResponse.Stage.REJECTED,
+                0));
     }
 
     private void campaignNow(RaftMessage.TimeoutNow now) {

@@ -40,8 +40,6 @@ final class ForwardedProposals {
     }
 
     private void reject(Request request, RaftRefusal refusal) {
-        state.out.send(
-                new ForwardRefused(
-                        state.self(), request.from(), state.term(), request.id(), refusal));
+        state.out.send(new ForwardRefused(state.self(), request.from(), state.term(), request.id(), refusal));
     }
 }

@@ -68,8 +68,6 @@ final class ForwardedReads {
 
     private void send() {
         ticksWaited = 0;
-        state.out.send(
-                new RaftMessage.ReadIndexRequest(
-                        state.self(), state.leader(), state.term(), request));
+        state.out.send(new RaftMessage.ReadIndexRequest(state.self(), state.leader(), state.term(), request));
     }
 }

@@ -128,14 +128,12 @@ final class Leader implements RoleHandler {
 
     @Override
     public void proposed(RaftInput.Proposed proposal) {
-        propose(proposal.commands())
-                .ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
+        propose(proposal.commands()).ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
     }
 
     @Override
     public void changeProposed(RaftInput.ChangeProposed proposal) {
-        change(proposal.change(), proposal.context())
-                .ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
+        change(proposal.change(), proposal.context()).ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
     }
 
     @Override
@@ -150,8 +148,7 @@ final class Leader implements RoleHandler {
         }
         long size = commands.stream().mapToLong(Bytes::length).sum();
         var limits = state.config.limits();
-        boolean tooMuch =
-                uncommittedBytes > 0 && uncommittedBytes + size > limits.uncommittedBytes();
+        boolean tooMuch = uncommittedBytes > 0 && uncommittedBytes + size > limits.uncommittedBytes();
         if (tooMuch || state.commit() - state.applied() > limits.unappliedEntries()) {
             return Optional.of(RaftRefusal.OVERLOADED);
         }
@@ -227,8 +224,7 @@ final class Leader implements RoleHandler {
 
     @Override
     public void flush() {
-        if (reads.roundWanted()
-                && state.rules.mayRead(state.log.term(state.commit()), state.term())) {
+        if (reads.roundWanted() && state.rules.mayRead(state.log.term(state.commit()), state.term())) {
             reads.open(replication.broadcastHeartbeat(), state.commit());
         }
         confirmReads();
@@ -251,8 +247,7 @@ final class Leader implements RoleHandler {
 
     private void accepted(Progress progress, RaftMessage.AppendAccepted accepted) {
         if (accepted.match() > state.log.lastIndex()) {
-            state.out.peerInconsistent(
-                    accepted.from() + " has entry " + accepted.match() + " that was never sent");
+            state.out.peerInconsistent(accepted.from() + " has entry " + accepted.match() + " that was never sent");
             return;
         }
         boolean moved = accepted.match() > progress.match();
@@ -293,17 +288,15 @@ final class Leader implements RoleHandler {
     }
 
     private void confirmReads() {
-        if (!reads.roundOpen()
-                || !state.rules.readConfirmed(replication.quorumAcked(reads.round()))) {
+        if (!reads.roundOpen() || !state.rules.readConfirmed(replication.quorumAcked(reads.round()))) {
             return;
         }
         for (var read : reads.close()) {
             if (read.from().equals(state.self())) {
                 state.out.readIndex(read.id(), reads.index());
             } else {
-                state.out.send(
-                        new RaftMessage.ReadIndexResponse(
-                                state.self(), read.from(), state.term(), read.id(), reads.index()));
+                state.out.send(new RaftMessage.ReadIndexResponse(
+                        state.self(), read.from(), state.term(), read.id(), reads.index()));
             }
         }
     }
@@ -321,9 +314,6 @@ final class Leader implements RoleHandler {
                 .filter(peer -> peer.getValue().active())
                 .max(Comparator.comparingLong(peer -> peer.getValue().match()))
                 .ifPresent(
-                        peer ->
-                                state.out.send(
-                                        new RaftMessage.TimeoutNow(
-                                                state.self(), peer.getKey(), state.term())));
+                        peer -> state.out.send(new RaftMessage.TimeoutNow(state.self(), peer.getKey(), state.term())));
     }
 }

@@ -36,8 +36,7 @@ public final class Raft {
     /** A term whose leader is ignored because of a {@link LeaderConflict}. */
     private long rejectedTerm = -1;
 
-    public Raft(
-            RaftConfig config, RaftRules rules, RandomGenerator random, RaftInitialState start) {
+    public Raft(RaftConfig config, RaftRules rules, RandomGenerator random, RaftInitialState start) {
         state = new RaftState(config, rules, random, start);
         voteHandler = new VoteHandler(state);
         forwardedProposals = new ForwardedProposals(state);
@@ -195,21 +194,18 @@ public final class Raft {
     private void received(RaftMessage message) {
         switch (message) {
             case RaftMessage.Removed _ -> state.out.removed();
-            case RaftMessage.ForwardRefused refused ->
-                    state.out.refused(refused.id(), refused.refusal());
+            case RaftMessage.ForwardRefused refused -> state.out.refused(refused.id(), refused.refusal());
             case RaftMessage.ForwardedCommands forwarded -> {
                 observeTerm(forwarded);
                 forwardedProposals.received(
-                        new ForwardedProposals.Request(
-                                forwarded.from(), forwarded.term(), forwarded.id()),
+                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
                         isLeader(),
                         () -> asLeader().propose(forwarded.commands()));
             }
             case RaftMessage.ForwardedChange forwarded -> {
                 observeTerm(forwarded);
                 forwardedProposals.received(
-                        new ForwardedProposals.Request(
-                                forwarded.from(), forwarded.term(), forwarded.id()),
+                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
                         isLeader(),
                         () -> asLeader().change(forwarded.change(), forwarded.context()));
             }
@@ -257,28 +253,20 @@ public final class Raft {
      */
     private boolean ignored(RaftMessage message) {
         return switch (message) {
-            case RaftMessage.PreVoteRequest request ->
-                    request.term() > state.term() && voteHandler.sticksToLeader();
+            case RaftMessage.PreVoteRequest request -> request.term() > state.term() && voteHandler.sticksToLeader();
             case RaftMessage.VoteRequest request ->
-                    request.term() > state.term()
-                            && !request.transfer()
-                            && voteHandler.sticksToLeader();
+                request.term() > state.term() && !request.transfer() && voteHandler.sticksToLeader();
             default -> isLeaderMessage(message) && message.term() == rejectedTerm;
         };
     }
 
     /** Steps down for a higher term, unless that is only the prospective term of a pre-vote. */
     private void observeTerm(RaftMessage message) {
-        boolean hypothetical =
-                message instanceof RaftMessage.PreVoteRequest
-                        || (message instanceof RaftMessage.PreVoteResponse response
-                                && response.granted());
+        boolean hypothetical = message instanceof RaftMessage.PreVoteRequest
+                || (message instanceof RaftMessage.PreVoteResponse response && response.granted());
         if (message.term() > state.term() && !hypothetical) {
-            transitions.becomeFollower(
-                    message.term(), isLeaderMessage(message) ? message.from() : MemberId.NONE);
-        } else if (role instanceof Candidate
-                && message.term() == state.term()
-                && isLeaderMessage(message)) {
+            transitions.becomeFollower(message.term(), isLeaderMessage(message) ? message.from() : MemberId.NONE);
+        } else if (role instanceof Candidate && message.term() == state.term() && isLeaderMessage(message)) {
             transitions.becomeFollower(state.term(), message.from());
         }
     }
@@ -293,7 +281,7 @@ public final class Raft {
                 }
             }
             case RaftMessage.PreVoteResponse response
-                    when response.granted() && response.term() != state.term() + 1 -> {}
+            when response.granted() && response.term() != state.term() + 1 -> {}
             default -> role.received(message);
         }
     }
@@ -301,13 +289,9 @@ public final class Raft {
     /** Sends the current term to a stale leader or pre-candidate (rule 6). */
     private void respondToStale(RaftMessage message) {
         if (isLeaderMessage(message)) {
-            state.out.send(
-                    new RaftMessage.HeartbeatResponse(
-                            state.self(), message.from(), state.term(), 0));
+            state.out.send(new RaftMessage.HeartbeatResponse(state.self(), message.from(), state.term(), 0));
         } else if (message instanceof RaftMessage.PreVoteRequest request) {
-            state.out.send(
-                    new RaftMessage.PreVoteResponse(
-                            state.self(), request.from(), state.term(), false));
+            state.out.send(new RaftMessage.PreVoteResponse(state.self(), request.from(), state.term(), false));
         }
     }
 

@@ -11,12 +11,7 @@ import turtlelab.node.base.MemberId;
  * @param checkQuorum whether a leader steps down after an election timeout without a quorum
  */
 public record RaftConfig(
-        MemberId self,
-        int electionTicks,
-        int heartbeatTicks,
-        boolean preVote,
-        boolean checkQuorum,
-        RaftLimits limits) {
+        MemberId self, int electionTicks, int heartbeatTicks, boolean preVote, boolean checkQuorum, RaftLimits limits) {
     public RaftConfig {
         if (self.isNone()) {
             throw new IllegalArgumentException("a node needs an identity");

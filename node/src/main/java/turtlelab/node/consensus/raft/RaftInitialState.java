@@ -12,9 +12,7 @@ import turtlelab.node.consensus.StateMachine.AppliedState;
  *
  * @param start position before the first entry
  */
-public record RaftInitialState(
-        HardState hardState, LogPosition start, List<RaftEntry> entries, AppliedState applied) {
+public record RaftInitialState(HardState hardState, LogPosition start, List<RaftEntry> entries, AppliedState applied) {
     public static final RaftInitialState NOTHING =
-            new RaftInitialState(
-                    HardState.INITIAL, LogPosition.ORIGIN, List.of(), AppliedState.NOTHING);
+            new RaftInitialState(HardState.INITIAL, LogPosition.ORIGIN, List.of(), AppliedState.NOTHING);
 }

@@ -36,15 +36,7 @@ public record RaftLimits(
     private static final int MIB = 1 << 20;
 
     public static final RaftLimits DEFAULTS =
-            new RaftLimits(
-                    MIB,
-                    256,
-                    heapShare(32, 8),
-                    heapShare(8, 32),
-                    20_000,
-                    200_000,
-                    heapShare(16, 24),
-                    100_000);
+            new RaftLimits(MIB, 256, heapShare(32, 8), heapShare(8, 32), 20_000, 200_000, heapShare(16, 24), 100_000);
 
     private static int heapShare(int divisor, int maxMebibytes) {
         return (int) HeapLimit.part(divisor, (long) maxMebibytes * MIB);

@@ -62,8 +62,7 @@ public class RaftRules {
 
     /** A vote goes only to a log at least as up to date as one's own (3.6.1). */
     public boolean upToDate(LogPosition candidate, LogPosition own) {
-        return candidate.term() > own.term()
-                || (candidate.term() == own.term() && candidate.index() >= own.index());
+        return candidate.term() > own.term() || (candidate.term() == own.term() && candidate.index() >= own.index());
     }
 
     /** Only voters count for elections and commits. */
@@ -106,8 +105,7 @@ public class RaftRules {
     /** A committed entry is never replaced: that would be a bug, and the node stops. */
     public void checkNotCommitted(long index, long commit) {
         if (index <= commit) {
-            throw new IllegalStateException(
-                    "entry " + index + " would be replaced, but " + commit + " is committed");
+            throw new IllegalStateException("entry " + index + " would be replaced, but " + commit + " is committed");
         }
     }
 

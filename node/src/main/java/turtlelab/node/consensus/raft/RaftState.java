@@ -140,9 +140,8 @@ final class RaftState {
 
     void commitTo(long index) {
         if (index > log.lastIndex()) {
-            throw new DataLossException(
-                    "tocommit(%d) is out of range [lastIndex(%d)]: committed entries were lost"
-                            .formatted(index, log.lastIndex()));
+            throw new DataLossException("tocommit(%d) is out of range [lastIndex(%d)]: committed entries were lost"
+                    .formatted(index, log.lastIndex()));
         }
         commit = Math.max(commit, index);
     }
@@ -195,8 +194,7 @@ final class RaftState {
         if (!isAnyCatchingUp && upTo > log.start().index()) {
             log.truncatePrefix(upTo);
         }
-        while (log.bytes() > limits.retainedBytes()
-                && log.start().index() < Math.min(applied, log.lastIndex())) {
+        while (log.bytes() > limits.retainedBytes() && log.start().index() < Math.min(applied, log.lastIndex())) {
             log.truncatePrefix(log.start().index() + 1);
         }
     }

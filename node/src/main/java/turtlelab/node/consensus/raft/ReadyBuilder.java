@@ -31,8 +31,7 @@ final class ReadyBuilder {
     }
 
     void send(RaftMessage message) {
-        (rules.needsPersist(message, termOnDisk.getAsBoolean()) ? afterPersist : immediate)
-                .add(message);
+        (rules.needsPersist(message, termOnDisk.getAsBoolean()) ? afterPersist : immediate).add(message);
     }
 
     void snapshotTraffic(RaftMessage message) {
@@ -65,18 +64,17 @@ final class ReadyBuilder {
 
     /** Returns everything collected, and resets this builder. */
     Ready take(List<DiskTask> disk, List<RaftEntry> committed, @Nullable RoleChange roleChange) {
-        var ready =
-                new Ready(
-                        disk,
-                        immediate,
-                        afterPersist,
-                        committed,
-                        results(),
-                        roleChange,
-                        snapshotTraffic,
-                        snapshotsWanted,
-                        removed,
-                        inconsistency);
+        var ready = new Ready(
+                disk,
+                immediate,
+                afterPersist,
+                committed,
+                results(),
+                roleChange,
+                snapshotTraffic,
+                snapshotsWanted,
+                removed,
+                inconsistency);
         immediate = emptied(immediate);
         afterPersist = emptied(afterPersist);
         snapshotTraffic = emptied(snapshotTraffic);

@@ -30,7 +30,8 @@ final class Replication {
         return peers;
     }
 
-    @Nullable Progress of(MemberId peer) {
+    @Nullable
+    Progress of(MemberId peer) {
         return peers.get(peer);
     }
 
@@ -47,11 +48,7 @@ final class Replication {
 
     private Progress newProgress(boolean active) {
         var limits = state.config.limits();
-        return new Progress(
-                state.log.lastIndex() + 1,
-                active,
-                limits.inFlightAppends(),
-                limits.inFlightBytes());
+        return new Progress(state.log.lastIndex() + 1, active, limits.inFlightAppends(), limits.inFlightBytes());
     }
 
     /** The highest index that a majority of voters has on disk. */
@@ -90,8 +87,7 @@ final class Replication {
             }
             progress.onHeartbeatInterval();
             if (hasCaughtUp(progress)
-                    || progress.silentTicks()
-                            > (long) MAX_SILENT_ELECTIONS * state.config.electionTicks()) {
+                    || progress.silentTicks() > (long) MAX_SILENT_ELECTIONS * state.config.electionTicks()) {
                 progress.endCatchUp();
             }
         }
@@ -197,8 +193,7 @@ final class Replication {
 
     private RaftMessage append(MemberId peer, long previous, List<RaftEntry> entries) {
         var position = new LogPosition(previous, state.log.term(previous));
-        return new RaftMessage.AppendEntries(
-                state.self(), peer, state.term(), position, entries, state.commit());
+        return new RaftMessage.AppendEntries(state.self(), peer, state.term(), position, entries, state.commit());
     }
 
     private RaftMessage heartbeat(MemberId peer, Progress progress, long number) {

@@ -24,18 +24,15 @@ final class VoteHandler {
     }
 
     void handle(PreVoteRequest request) {
-        boolean granted =
-                (request.term() > state.term() || canVoteFor(request.from()))
-                        && state.rules.upToDate(request.last(), state.log.last());
+        boolean granted = (request.term() > state.term() || canVoteFor(request.from()))
+                && state.rules.upToDate(request.last(), state.log.last());
         long term = granted ? request.term() : state.term();
         state.out.send(new PreVoteResponse(state.self(), request.from(), term, granted));
     }
 
     /** Handles a vote request of the current term. */
     void handle(VoteRequest request) {
-        boolean granted =
-                canVoteFor(request.from())
-                        && state.rules.upToDate(request.last(), state.log.last());
+        boolean granted = canVoteFor(request.from()) && state.rules.upToDate(request.last(), state.log.last());
         if (granted) {
             state.voteFor(request.from());
             state.timer.reset();
@@ -44,6 +41,7 @@ final class VoteHandler {
     }
 
     private boolean canVoteFor(MemberId candidate) {
-        return state.vote().equals(candidate) || (state.vote().isNone() && state.leader().isNone());
+        return state.vote().equals(candidate)
+                || (state.vote().isNone() && state.leader().isNone());
     }
 }

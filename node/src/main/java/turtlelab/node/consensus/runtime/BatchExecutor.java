@@ -25,8 +25,7 @@ final class BatchExecutor<T> implements AutoCloseable {
      * @param maxBatch the maximum number of tasks per batch
      * @param failed receives the exception that terminated the executor
      */
-    BatchExecutor(
-            String name, int maxBatch, Handler<T> handler, BiConsumer<String, Throwable> failed) {
+    BatchExecutor(String name, int maxBatch, Handler<T> handler, BiConsumer<String, Throwable> failed) {
         this.maxBatch = maxBatch;
         this.handler = handler;
         this.failed = failed;

@@ -87,8 +87,7 @@ final class LogWriter {
     }
 
     private boolean isOneWrite() {
-        return pending.size() == 1
-                && pending.getFirst() instanceof LogWorker.Task.Persist(DiskTask.Write _);
+        return pending.size() == 1 && pending.getFirst() instanceof LogWorker.Task.Persist(DiskTask.Write _);
     }
 
     private void run(List<LogWorker.Task> tasks) throws IOException {

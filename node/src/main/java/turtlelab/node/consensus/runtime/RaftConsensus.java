@@ -67,8 +67,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
     /** Whether the engine has advanced since {@link #status} was taken. Engine thread only. */
     private boolean outdated;
 
-    private RaftConsensus(EngineConfig config, EngineRuntime runtime, Dependencies deps)
-            throws IOException {
+    private RaftConsensus(EngineConfig config, EngineRuntime runtime, Dependencies deps) throws IOException {
         this.runtime = runtime;
         this.deps = deps;
         this.ticker = new RaftTicker(runtime.time(), runtime.tick());
@@ -80,39 +79,18 @@ public final class RaftConsensus implements Consensus, MessageSink {
         var logWork = new LogWorker(deps.store());
         var snapshotWork = new SnapshotWorker(deps.machine(), config.chunkBytes());
         wal = new LogWriter(logWork, runtime.time(), inbox::post, EXECUTOR_BATCH, this::fail);
-        apply =
-                new Applier(
-                        applyWork,
-                        deps.machine(),
-                        runtime.time(),
-                        inbox::post,
-                        EXECUTOR_BATCH,
-                        this::fail);
-        snapshot =
-                new BatchExecutor<>(
-                        "snapshot",
-                        EXECUTOR_BATCH,
-                        tasks -> snapshotWork.run(tasks, inbox::post),
-                        this::fail);
-        var ports =
-                new EnginePorts(
-                        deps.transport(),
-                        wal::accept,
-                        apply::accept,
-                        snapshot::submit,
-                        deps.machine(),
-                        deps.fatal());
+        apply = new Applier(applyWork, deps.machine(), runtime.time(), inbox::post, EXECUTOR_BATCH, this::fail);
+        snapshot = new BatchExecutor<>(
+                "snapshot", EXECUTOR_BATCH, tasks -> snapshotWork.run(tasks, inbox::post), this::fail);
+        var ports = new EnginePorts(
+                deps.transport(), wal::accept, apply::accept, snapshot::submit, deps.machine(), deps.fatal());
         loop = new EngineLoop(config, ports, runtime.random(), start);
         status = loop.status();
     }
 
     /** The engine's dependencies, which it neither owns nor closes. */
     public record Dependencies(
-            LogStore store,
-            StateMachine machine,
-            RaftTransport transport,
-            FatalHandler fatal,
-            EngineThread thread) {}
+            LogStore store, StateMachine machine, RaftTransport transport, FatalHandler fatal, EngineThread thread) {}
 
     /**
      * A debug view with its tick timing.
@@ -126,8 +104,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
      *
      * @throws IllegalStateException if log and state are inconsistent
      */
-    public static RaftConsensus open(EngineConfig config, EngineRuntime runtime, Dependencies deps)
-            throws IOException {
+    public static RaftConsensus open(EngineConfig config, EngineRuntime runtime, Dependencies deps) throws IOException {
         return new RaftConsensus(config, runtime, deps);
     }
 
@@ -144,8 +121,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
     }
 
     @Override
-    public void propose(
-            MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
+    public void propose(MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
         request(new EngineEvent.ProposeChange(change, context, term, refused), refused);
     }
 

@@ -58,8 +58,7 @@ public final class FileLogDirectory implements LogDirectory {
         if (lock.isPresent()) {
             return new FileLogDirectory(path, lock.get());
         }
-        throw new IOException(
-                "another turtled process is using \"%s\" and holds the file lock".formatted(path));
+        throw new IOException("another turtled process is using \"%s\" and holds the file lock".formatted(path));
     }
 
     @Override

@@ -67,8 +67,7 @@ public interface LogStore extends AutoCloseable {
      * @param entries without a gap, ascending
      */
     record Recovered(HardState hardState, LogPosition start, List<RaftEntry> entries) {
-        public static final Recovered NOTHING =
-                new Recovered(HardState.INITIAL, LogPosition.ORIGIN, List.of());
+        public static final Recovered NOTHING = new Recovered(HardState.INITIAL, LogPosition.ORIGIN, List.of());
 
         /** Position of the last entry; the start when there is none. */
         public LogPosition last() {

@@ -51,8 +51,7 @@ final class RecordWriter {
         var at = buffer.position();
         buffer.position(at + WalFrame.HEADER);
         record.write(buffer);
-        var fields =
-                new WalFrame.Fields(record.type(), length, previous, synced, number, written + at);
+        var fields = new WalFrame.Fields(record.type(), length, previous, synced, number, written + at);
         previous = frame.seal(buffer, at, fields);
         buffer.position(at + WalFrame.size(length));
     }

@@ -33,14 +33,12 @@ final class SegmentReader {
      *
      * @param done a finished reader whose buffer is reused
      */
-    static SegmentReader of(
-            LogDirectory directory, WalRules rules, SegmentName name, @Nullable SegmentReader done)
+    static SegmentReader of(LogDirectory directory, WalRules rules, SegmentName name, @Nullable SegmentReader done)
             throws IOException {
         var path = directory.name() + "/" + name.file();
         try (var file = directory.open(name.file())) {
             if (file.size() > MAX_SEGMENT) {
-                throw new WalCorruptedException(
-                        path, 0, "the file exceeds the maximum segment size");
+                throw new WalCorruptedException(path, 0, "the file exceeds the maximum segment size");
             }
             var bytes = bufferFor((int) file.size(), done);
             file.read(0, bytes);
@@ -63,7 +61,8 @@ final class SegmentReader {
     }
 
     /** Returns the next record, or null if no intact record continues the chain. */
-    @Nullable WalRecord next() throws IOException {
+    @Nullable
+    WalRecord next() throws IOException {
         if (!isIntact(offset) || bytes.getInt(offset + 12) != previous) {
             return null;
         }
@@ -149,16 +148,13 @@ final class SegmentReader {
     }
 
     private boolean isIntact(int at) {
-        return frame.headerValid(bytes, at, name.number())
-                && rules.accepts(frame.bodyValid(bytes, at));
+        return frame.headerValid(bytes, at, name.number()) && rules.accepts(frame.bodyValid(bytes, at));
     }
 
     private WalRecord read(int type, ByteBuffer payload) throws IOException {
         try {
             return WalRecord.read(type, payload);
-        } catch (IllegalArgumentException
-                | IndexOutOfBoundsException
-                | BufferUnderflowException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
             throw damaged(offset, "unsupported record format: " + e);
         }
     }
@@ -176,12 +172,10 @@ final class SegmentReader {
          */
         void check(int expectedCrc) throws IOException {
             if (!clean) {
-                throw new WalCorruptedException(
-                        path, offset, "a damaged record in front of valid ones");
+                throw new WalCorruptedException(path, offset, "a damaged record in front of valid ones");
             }
             if (expectedCrc != previous) {
-                throw new WalCorruptedException(
-                        path, offset, "the next segment does not follow the last record here");
+                throw new WalCorruptedException(path, offset, "the next segment does not follow the last record here");
             }
         }
     }

@@ -80,8 +80,7 @@ public final class Wal implements LogStore {
      * @param newestBytes the limit on committed entries kept in memory
      * @throws WalCorruptedException if synced data is damaged; nothing was changed
      */
-    public Wal(LogDirectory directory, int segmentBytes, long newestBytes, WalRules rules)
-            throws IOException {
+    public Wal(LogDirectory directory, int segmentBytes, long newestBytes, WalRules rules) throws IOException {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
         this.reader = new WalEntryReader(directory);
@@ -107,16 +106,13 @@ public final class Wal implements LogStore {
     public void replay(long from, Consumer<RaftEntry> consumer) throws IOException {
         if (from <= lastReplayIndex) {
             WalRecovery.replay(
-                    directory,
-                    recoveredSegments,
-                    new WalRecovery.ReplayRange(from, lastReplayIndex, consumer));
+                    directory, recoveredSegments, new WalRecovery.ReplayRange(from, lastReplayIndex, consumer));
         }
     }
 
     @Override
     public List<RaftEntry> read(EntryRange range) throws IOException {
-        var names =
-                Stream.concat(sealed.stream().map(WalRecovery.Segment::name), Stream.of(current));
+        var names = Stream.concat(sealed.stream().map(WalRecovery.Segment::name), Stream.of(current));
         return reader.read(names.toList(), range);
     }
 
@@ -139,17 +135,16 @@ public final class Wal implements LogStore {
      */
     @Override
     public void append(@Nullable HardState newState, List<RaftEntry> entries) throws IOException {
-        guarded(
-                () -> {
-                    for (var entry : entries) {
-                        add(entry);
-                    }
-                    if (newState != null) {
-                        add(new WalRecord.State(newState));
-                        hardState = newState;
-                    }
-                    writer.write();
-                });
+        guarded(() -> {
+            for (var entry : entries) {
+                add(entry);
+            }
+            if (newState != null) {
+                add(new WalRecord.State(newState));
+                hardState = newState;
+            }
+            writer.write();
+        });
         if (writer.offset() > writer.file().size() / PREALLOCATE_DIVISOR) {
             directory.prepare(segmentBytes);
         }
@@ -162,25 +157,23 @@ public final class Wal implements LogStore {
 
     @Override
     public void release(long upToIndex) throws IOException {
-        guarded(
-                () -> {
-                    while (!sealed.isEmpty() && sealed.getFirst().highest() <= upToIndex) {
-                        delete(sealed.removeFirst().name());
-                    }
-                });
+        guarded(() -> {
+            while (!sealed.isEmpty() && sealed.getFirst().highest() <= upToIndex) {
+                delete(sealed.removeFirst().name());
+            }
+        });
     }
 
     @Override
     public void restart(LogPosition position, HardState newState) throws IOException {
-        guarded(
-                () -> {
-                    hardState = newState;
-                    last = position;
-                    rotate(new WalRecord.Header(true, position, newState), 0);
-                    while (!sealed.isEmpty()) {
-                        delete(sealed.removeFirst().name());
-                    }
-                });
+        guarded(() -> {
+            hardState = newState;
+            last = position;
+            rotate(new WalRecord.Header(true, position, newState), 0);
+            while (!sealed.isEmpty()) {
+                delete(sealed.removeFirst().name());
+            }
+        });
     }
 
     @Override
@@ -219,8 +212,7 @@ public final class Wal implements LogStore {
         begin(new SegmentName(current.number() + 1, last.index() + 1), head, recordBytes);
     }
 
-    private void begin(SegmentName name, WalRecord.Header head, int recordBytes)
-            throws IOException {
+    private void begin(SegmentName name, WalRecord.Header head, int recordBytes) throws IOException {
         var chain = head.fresh() ? 0 : writer.previous();
         var size = Math.max(segmentBytes, WalFrame.size(head.length()) + recordBytes);
         writer = create(name, chain, head, size);
@@ -229,8 +221,7 @@ public final class Wal implements LogStore {
         listener.created(name.file());
     }
 
-    private RecordWriter create(SegmentName name, int chain, WalRecord.Header head, int size)
-            throws IOException {
+    private RecordWriter create(SegmentName name, int chain, WalRecord.Header head, int size) throws IOException {
         var temporary = name.file() + SegmentName.TEMPORARY;
         var file = directory.create(temporary, size);
         var tail = new RecordWriter.Tail(0, chain, 0);
@@ -264,8 +255,7 @@ public final class Wal implements LogStore {
         highest = log.segments().getLast().highest();
         current = log.last().name();
         if (log.torn()) {
-            LOG.info(
-                    "truncated a torn write at the end of {}/{}", directory.name(), current.file());
+            LOG.info("truncated a torn write at the end of {}/{}", directory.name(), current.file());
         }
         return repairTail(log.last());
     }

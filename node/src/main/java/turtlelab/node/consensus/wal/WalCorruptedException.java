@@ -15,8 +15,7 @@ public final class WalCorruptedException extends IOException {
      * @param offset the offset of the first damaged record
      */
     public WalCorruptedException(String path, long offset, String reason) {
-        super(
-                "write-ahead log damaged: %s at offset %d: %s. Nothing was changed. %s"
-                        .formatted(path, offset, reason, DataLossException.REPAIR));
+        super("write-ahead log damaged: %s at offset %d: %s. Nothing was changed. %s"
+                .formatted(path, offset, reason, DataLossException.REPAIR));
     }
 }

@@ -83,8 +83,7 @@ final class WalEntryReader {
                 int size = WalFrame.size(length);
                 piece = fill(file, offset, piece, size);
                 if (piece.limit() < size || !frame.bodyValid(piece, 0)) {
-                    throw new WalCorruptedException(
-                            directory.name() + "/" + name.file(), offset, "a damaged record");
+                    throw new WalCorruptedException(directory.name() + "/" + name.file(), offset, "a damaged record");
                 }
                 var record = WalRecord.read(piece.get(20), piece.slice(WalFrame.HEADER, length));
                 if (record instanceof WalRecord.Logged(var entry) && !batch.offer(entry)) {
@@ -97,14 +96,11 @@ final class WalEntryReader {
     }
 
     /** The bytes from an offset on: those already read, if there are enough. */
-    private static ByteBuffer fill(LogFile file, int offset, ByteBuffer known, int bytes)
-            throws IOException {
+    private static ByteBuffer fill(LogFile file, int offset, ByteBuffer known, int bytes) throws IOException {
         if (known.limit() >= bytes) {
             return known;
         }
-        var piece =
-                ByteBuffer.allocate(
-                        Math.clamp(file.size() - offset, 0, Math.max(bytes, READ_BYTES)));
+        var piece = ByteBuffer.allocate(Math.clamp(file.size() - offset, 0, Math.max(bytes, READ_BYTES)));
         file.read(offset, piece);
         return piece.flip();
     }
@@ -128,8 +124,7 @@ final class WalEntryReader {
             }
             bytes += entry.size();
             isComplete =
-                    entry.index() > Math.min(next, range.last())
-                            || (bytes > range.maxBytes() && !entries.isEmpty());
+                    entry.index() > Math.min(next, range.last()) || (bytes > range.maxBytes() && !entries.isEmpty());
             return !isComplete && entries.add(entry);
         }
     }

@@ -84,8 +84,7 @@ final class WalFrame {
                 return false;
             }
         }
-        return segment.get(end - 1) == MARK
-                && segment.getInt(at + 4) == bodyCrc(segment, at, length);
+        return segment.get(end - 1) == MARK && segment.getInt(at + 4) == bodyCrc(segment, at, length);
     }
 
     /** Whether a damaged range looks like a torn write: its end or one of its sectors is zero. */

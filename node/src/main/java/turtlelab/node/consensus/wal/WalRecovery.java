@@ -35,13 +35,11 @@ final class WalRecovery {
      * @param maxBytes the limit on committed entries kept in memory
      * @return the result, or null if there is no segment
      */
-    static @Nullable Result read(LogDirectory directory, WalRules rules, long maxBytes)
-            throws IOException {
-        var names =
-                directory.list().stream()
-                        .flatMap(file -> SegmentName.read(file).stream())
-                        .sorted((a, b) -> Long.compareUnsigned(a.number(), b.number()))
-                        .toList();
+    static @Nullable Result read(LogDirectory directory, WalRules rules, long maxBytes) throws IOException {
+        var names = directory.list().stream()
+                .flatMap(file -> SegmentName.read(file).stream())
+                .sorted((a, b) -> Long.compareUnsigned(a.number(), b.number()))
+                .toList();
         if (names.isEmpty()) {
             return null;
         }
@@ -50,10 +48,8 @@ final class WalRecovery {
     }
 
     /** Reads committed entries once more, from the log's segments. */
-    static void replay(LogDirectory directory, List<Segment> segments, ReplayRange range)
-            throws IOException {
-        var recovery =
-                new WalRecovery(directory, WalRules.STRICT, new NewestEntries(0, range::offer));
+    static void replay(LogDirectory directory, List<Segment> segments, ReplayRange range) throws IOException {
+        var recovery = new WalRecovery(directory, WalRules.STRICT, new NewestEntries(0, range::offer));
         @Nullable SegmentReader scan = null;
         for (var segment : range.in(segments)) {
             if (!range.done()) {
@@ -89,9 +85,7 @@ final class WalRecovery {
      */
     private HardState recoveredHardState() {
         var term = entries.last().term();
-        return term > hardState.term()
-                ? new HardState(term, MemberId.NONE, hardState.commit())
-                : hardState;
+        return term > hardState.term() ? new HardState(term, MemberId.NONE, hardState.commit()) : hardState;
     }
 
     private void checkNumbers(List<SegmentName> names) throws IOException {
@@ -103,8 +97,7 @@ final class WalRecovery {
         }
     }
 
-    private void readSegment(SegmentName name, SegmentReader scan, WalRecord.Header head)
-            throws IOException {
+    private void readSegment(SegmentName name, SegmentReader scan, WalRecord.Header head) throws IOException {
         if (head.fresh()) {
             segments.forEach(segment -> stale.add(segment.name()));
             segments.clear();
@@ -123,8 +116,7 @@ final class WalRecovery {
             switch (record) {
                 case WalRecord.State(var state) -> updateHardState(state);
                 case WalRecord.Logged(var entry) -> addEntry(scan, entry);
-                case WalRecord.Header _ ->
-                        throw scan.damaged(scan.tail().offset(), "duplicate segment header");
+                case WalRecord.Header _ -> throw scan.damaged(scan.tail().offset(), "duplicate segment header");
             }
         }
     }
@@ -200,9 +192,5 @@ final class WalRecovery {
      * @param torn whether a torn write follows the last record
      */
     record Result(
-            Recovered recovered,
-            List<Segment> segments,
-            List<SegmentName> stale,
-            SegmentReader last,
-            boolean torn) {}
+            Recovered recovered, List<Segment> segments, List<SegmentName> stale, SegmentReader last, boolean torn) {}
 }

@@ -25,15 +25,14 @@ public record WalSummary(long before, LogPosition last, Optional<String> cutSegm
 
     private static WalSummary of(WalRecovery.Result log) {
         var newest = log.last();
-        boolean isWhole =
-                newest.size() >= Wal.SEGMENT_BYTES
-                        || (newest.size() == Wal.FIRST_SEGMENT_BYTES
-                                && newest.name().number() == 0);
-        boolean endsInZeros =
-                !log.torn() && newest.tail().offset() + WalFrame.HEADER <= newest.size();
+        boolean isWhole = newest.size() >= Wal.SEGMENT_BYTES
+                || (newest.size() == Wal.FIRST_SEGMENT_BYTES && newest.name().number() == 0);
+        boolean endsInZeros = !log.torn() && newest.tail().offset() + WalFrame.HEADER <= newest.size();
         return new WalSummary(
                 log.segments().getFirst().before(),
                 log.recovered().last(),
-                isWhole || endsInZeros ? Optional.empty() : Optional.of(newest.name().file()));
+                isWhole || endsInZeros
+                        ? Optional.empty()
+                        : Optional.of(newest.name().file()));
     }
 }

@@ -37,12 +37,12 @@ public final class ChangeCodec {
     static void write(WireWriter out, MembershipChange change) {
         switch (change) {
             case MembershipChange.AddVoter(var id, var urls) ->
-                    out.byteValue(ADD_VOTER).member(id).texts(urls);
+                out.byteValue(ADD_VOTER).member(id).texts(urls);
             case MembershipChange.AddLearner(var id, var urls) ->
-                    out.byteValue(ADD_LEARNER).member(id).texts(urls);
+                out.byteValue(ADD_LEARNER).member(id).texts(urls);
             case MembershipChange.Promote(var id) -> out.byteValue(PROMOTE).member(id);
             case MembershipChange.Update(var id, var urls) ->
-                    out.byteValue(UPDATE).member(id).texts(urls);
+                out.byteValue(UPDATE).member(id).texts(urls);
             case MembershipChange.Remove(var id) -> out.byteValue(REMOVE).member(id);
         }
     }

@@ -26,46 +26,36 @@ final class MessageDecoder {
     /** The header of every message. */
     record Header(MemberId from, MemberId to, long term) {}
 
-    static RaftMessage body(MessageType type, Header header, WireReader in)
-            throws MalformedMessageException {
+    static RaftMessage body(MessageType type, Header header, WireReader in) throws MalformedMessageException {
         var from = header.from();
         var to = header.to();
         var term = header.term();
         return switch (type) {
             case PRE_VOTE_REQUEST -> new RaftMessage.PreVoteRequest(from, to, term, position(in));
             case PRE_VOTE_ANSWER -> new RaftMessage.PreVoteResponse(from, to, term, in.flag());
-            case VOTE_REQUEST ->
-                    new RaftMessage.VoteRequest(from, to, term, position(in), in.flag());
+            case VOTE_REQUEST -> new RaftMessage.VoteRequest(from, to, term, position(in), in.flag());
             case VOTE_ANSWER -> new RaftMessage.VoteResponse(from, to, term, in.flag());
             case APPEND -> append(header, in);
             case APPEND_ACCEPTED -> new RaftMessage.AppendAccepted(from, to, term, in.count());
-            case APPEND_REFUSED ->
-                    new RaftMessage.AppendRefused(from, to, term, in.count(), position(in));
+            case APPEND_REFUSED -> new RaftMessage.AppendRefused(from, to, term, in.count(), position(in));
             case HEARTBEAT -> new RaftMessage.Heartbeat(from, to, term, in.count(), in.count());
             case HEARTBEAT_ANSWER -> new RaftMessage.HeartbeatResponse(from, to, term, in.count());
-            case FORWARDED_COMMANDS ->
-                    new RaftMessage.ForwardedCommands(from, to, term, in.longValue(), commands(in));
+            case FORWARDED_COMMANDS -> new RaftMessage.ForwardedCommands(from, to, term, in.longValue(), commands(in));
             case FORWARDED_CHANGE ->
-                    new RaftMessage.ForwardedChange(
-                            from, to, term, in.longValue(), ChangeCodec.read(in), in.bytes());
+                new RaftMessage.ForwardedChange(from, to, term, in.longValue(), ChangeCodec.read(in), in.bytes());
             case FORWARD_REFUSED ->
-                    new RaftMessage.ForwardRefused(
-                            from, to, term, in.longValue(), in.oneOf(RaftRefusal.values()));
+                new RaftMessage.ForwardRefused(from, to, term, in.longValue(), in.oneOf(RaftRefusal.values()));
             case READ_REQUEST -> new RaftMessage.ReadIndexRequest(from, to, term, in.longValue());
-            case READ_ANSWER ->
-                    new RaftMessage.ReadIndexResponse(from, to, term, in.longValue(), in.count());
+            case READ_ANSWER -> new RaftMessage.ReadIndexResponse(from, to, term, in.longValue(), in.count());
             case TIMEOUT_NOW -> new RaftMessage.TimeoutNow(from, to, term);
-            case SNAPSHOT_OFFER ->
-                    new RaftMessage.SnapshotOffer(
-                            from, to, term, in.longValue(), snapshotMetadata(in));
+            case SNAPSHOT_OFFER -> new RaftMessage.SnapshotOffer(from, to, term, in.longValue(), snapshotMetadata(in));
             case SNAPSHOT_CHUNK -> chunk(header, in);
             case SNAPSHOT_ANSWER -> snapshotResponse(header, in);
             case REMOVED -> new RaftMessage.Removed(from, to, term);
         };
     }
 
-    private static RaftMessage append(Header header, WireReader in)
-            throws MalformedMessageException {
+    private static RaftMessage append(Header header, WireReader in) throws MalformedMessageException {
         var previous = position(in);
         var commit = in.count();
         var size = in.listSize(MIN_ENTRY_BYTES);
@@ -78,12 +68,10 @@ final class MessageDecoder {
         if (previous.index() > Long.MAX_VALUE - size) {
             throw new MalformedMessageException("index out of range");
         }
-        return new RaftMessage.AppendEntries(
-                header.from(), header.to(), header.term(), previous, entries, commit);
+        return new RaftMessage.AppendEntries(header.from(), header.to(), header.term(), previous, entries, commit);
     }
 
-    private static RaftMessage chunk(Header header, WireReader in)
-            throws MalformedMessageException {
+    private static RaftMessage chunk(Header header, WireReader in) throws MalformedMessageException {
         var transfer = in.longValue();
         var offset = in.count();
         var crc = in.intValue();
@@ -92,12 +80,10 @@ final class MessageDecoder {
                 header.from(), header.to(), header.term(), transfer, offset, in.bytes(), crc, last);
     }
 
-    private static RaftMessage snapshotResponse(Header header, WireReader in)
-            throws MalformedMessageException {
+    private static RaftMessage snapshotResponse(Header header, WireReader in) throws MalformedMessageException {
         var transfer = in.longValue();
         var stage = in.oneOf(RaftMessage.SnapshotResponse.Stage.values());
-        return new RaftMessage.SnapshotResponse(
-                header.from(), header.to(), header.term(), transfer, stage, in.count());
+        return new RaftMessage.SnapshotResponse(header.from(), header.to(), header.term(), transfer, stage, in.count());
     }
 
     private static List<Bytes> commands(WireReader in) throws MalformedMessageException {
@@ -113,8 +99,7 @@ final class MessageDecoder {
         return new LogPosition(in.count(), in.count());
     }
 
-    private static RaftSnapshotMeta snapshotMetadata(WireReader in)
-            throws MalformedMessageException {
+    private static RaftSnapshotMeta snapshotMetadata(WireReader in) throws MalformedMessageException {
         return new RaftSnapshotMeta(position(in), membership(in));
     }
 

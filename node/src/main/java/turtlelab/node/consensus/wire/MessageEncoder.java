@@ -49,10 +49,10 @@ final class MessageEncoder {
                 out.bytes(forwarded.context());
             }
             case RaftMessage.ForwardRefused refused ->
-                    out.longValue(refused.id()).oneOf(refused.refusal());
+                out.longValue(refused.id()).oneOf(refused.refusal());
             case RaftMessage.ReadIndexRequest request -> out.longValue(request.id());
             case RaftMessage.ReadIndexResponse response ->
-                    out.longValue(response.id()).longValue(response.index());
+                out.longValue(response.id()).longValue(response.index());
             case RaftMessage.TimeoutNow _, RaftMessage.Removed _ -> {}
             case RaftMessage.SnapshotOffer offer -> {
                 out.longValue(offer.transfer());
@@ -61,9 +61,7 @@ final class MessageEncoder {
             }
             case RaftMessage.SnapshotChunk chunk -> chunk(out, chunk);
             case RaftMessage.SnapshotResponse response ->
-                    out.longValue(response.transfer())
-                            .oneOf(response.stage())
-                            .longValue(response.offset());
+                out.longValue(response.transfer()).oneOf(response.stage()).longValue(response.offset());
         }
     }
 

@@ -95,8 +95,7 @@ final class WireReader {
 
     private void need(int size) throws MalformedMessageException {
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedMessageException(
-                    size + " bytes wanted, " + in.remaining() + " left");
+            throw new MalformedMessageException(size + " bytes wanted, " + in.remaining() + " left");
         }
     }
 }

@@ -13,8 +13,7 @@ import turtlelab.node.listener.admission.RequestBudget;
  * @param maxStreams calls that one connection may have open
  * @param buffers the allocator of socket buffers
  */
-public record AdmissionConfig(
-        RequestBudget budget, int maxMessageBytes, int maxStreams, ByteBufAllocator buffers) {
+public record AdmissionConfig(RequestBudget budget, int maxMessageBytes, int maxStreams, ByteBufAllocator buffers) {
     private static final String OUT_OF_MEMORY =
             "out of direct memory; its limit grows with the heap, so increase TURTLED_HEAP";
 

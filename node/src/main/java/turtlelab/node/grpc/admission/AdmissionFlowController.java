@@ -37,8 +37,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     private final AdmissionConfig admission;
     private final Http2ConnectionHandler http2;
 
-    private AdmissionFlowController(
-            Http2ConnectionHandler http2, Channel channel, AdmissionConfig admission) {
+    private AdmissionFlowController(Http2ConnectionHandler http2, Channel channel, AdmissionConfig admission) {
         super(http2.connection().local().flowController());
         this.context = channel.pipeline().context(http2);
         this.connection = http2.connection();
@@ -57,16 +56,14 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         connection.addListener(controller.closeListener());
         try {
             var all = connection.connectionStream();
-            controller.delegate.incrementWindowSize(
-                    all, CONNECTION_WINDOW - controller.windowSize(all));
+            controller.delegate.incrementWindowSize(all, CONNECTION_WINDOW - controller.windowSize(all));
         } catch (Http2Exception e) {
             throw new IllegalStateException("cannot enlarge the window of a new connection", e);
         }
     }
 
     @Override
-    public void receiveFlowControlledFrame(
-            Http2Stream stream, ByteBuf data, int padding, boolean endOfStream)
+    public void receiveFlowControlledFrame(Http2Stream stream, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
         delegate.receiveFlowControlledFrame(stream, data, padding, endOfStream);
         if (stream == null || stream.state() == Http2Stream.State.CLOSED) {
@@ -93,14 +90,13 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     @Override
     public void initialWindowSize(int bytes) throws Http2Exception {
         delegate.initialWindowSize(bytes);
-        connection.forEachActiveStream(
-                stream -> {
-                    StreamAdmission state = stream.getProperty(stateKey);
-                    if (state != null && !state.isWaiting()) {
-                        widen(stream, state);
-                    }
-                    return true;
-                });
+        connection.forEachActiveStream(stream -> {
+            StreamAdmission state = stream.getProperty(stateKey);
+            if (state != null && !state.isWaiting()) {
+                widen(stream, state);
+            }
+            return true;
+        });
     }
 
     /** Grows the window to the reservation. Even a zero increment sends a due WINDOW_UPDATE. */
@@ -109,8 +105,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         delegate.incrementWindowSize(stream, Math.toIntExact(Math.max(0, more)));
     }
 
-    private void admit(Http2Stream stream, StreamAdmission state, long announced)
-            throws Http2Exception {
+    private void admit(Http2Stream stream, StreamAdmission state, long announced) throws Http2Exception {
         release(state);
         consumeDeferred(stream, state);
         long length = announced == MessageLengths.UNKNOWN ? admission.maxMessageBytes() : announced;
@@ -127,25 +122,23 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     }
 
     @SuppressWarnings("ReferenceEquality") // Futures are compared by identity.
-    private void await(Http2Stream stream, StreamAdmission state, long length)
-            throws Http2Exception {
+    private void await(Http2Stream stream, StreamAdmission state, long length) throws Http2Exception {
         var pending = admission.budget().acquire(length);
         if (pending.isDone()) {
             finishAdmission(stream, state, pending.join() ? length : 0);
             return;
         }
         state.pending = pending;
-        var _ =
-                pending.thenAcceptAsync(
-                        granted -> {
-                            if (state.pending == pending) {
-                                state.pending = null;
-                                afterWait(stream, state, granted ? length : 0);
-                            } else if (granted) {
-                                admission.budget().release(length);
-                            }
-                        },
-                        context.executor());
+        var _ = pending.thenAcceptAsync(
+                granted -> {
+                    if (state.pending == pending) {
+                        state.pending = null;
+                        afterWait(stream, state, granted ? length : 0);
+                    } else if (granted) {
+                        admission.budget().release(length);
+                    }
+                },
+                context.executor());
     }
 
     private void afterWait(Http2Stream stream, StreamAdmission state, long admitted) {
@@ -159,8 +152,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     /**
      * Rejects a message that was not admitted, unless it is complete and so may have been executed.
      */
-    private void finishAdmission(Http2Stream stream, StreamAdmission state, long admitted)
-            throws Http2Exception {
+    private void finishAdmission(Http2Stream stream, StreamAdmission state, long admitted) throws Http2Exception {
         if (admitted > 0) {
             state.reserved = admitted;
             open(stream, state);
@@ -178,8 +170,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         context.flush();
         if (!state.messages.isComplete()) {
             Runnable end = () -> reject(stream, state);
-            state.deadline =
-                    context.executor().schedule(end, RECEIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            state.deadline = context.executor().schedule(end, RECEIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 

@@ -16,8 +16,7 @@ abstract class ForwardingFlowController implements Http2LocalFlowController {
     }
 
     @Override
-    public void receiveFlowControlledFrame(
-            Http2Stream stream, ByteBuf data, int padding, boolean endOfStream)
+    public void receiveFlowControlledFrame(Http2Stream stream, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
         delegate.receiveFlowControlledFrame(stream, data, padding, endOfStream);
     }

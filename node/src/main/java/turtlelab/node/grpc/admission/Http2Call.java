@@ -22,35 +22,24 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
     /** Makes {@link #starting} available to the handlers of a connection's calls. */
     static void install(Http2ConnectionHandler http2) {
         var decoder = http2.decoder();
-        decoder.frameListener(
-                new Http2FrameListenerDecorator(decoder.frameListener()) {
-                    @Override
-                    public void onHeadersRead(
-                            ChannelHandlerContext context,
-                            int id,
-                            Http2Headers headers,
-                            int dependency,
-                            short weight,
-                            boolean exclusive,
-                            int padding,
-                            boolean end)
-                            throws Http2Exception {
-                        ScopedValue.where(STARTING, new Http2Call(http2, context, id))
-                                .call(
-                                        () -> {
-                                            super.onHeadersRead(
-                                                    context,
-                                                    id,
-                                                    headers,
-                                                    dependency,
-                                                    weight,
-                                                    exclusive,
-                                                    padding,
-                                                    end);
-                                            return id;
-                                        });
-                    }
+        decoder.frameListener(new Http2FrameListenerDecorator(decoder.frameListener()) {
+            @Override
+            public void onHeadersRead(
+                    ChannelHandlerContext context,
+                    int id,
+                    Http2Headers headers,
+                    int dependency,
+                    short weight,
+                    boolean exclusive,
+                    int padding,
+                    boolean end)
+                    throws Http2Exception {
+                ScopedValue.where(STARTING, new Http2Call(http2, context, id)).call(() -> {
+                    super.onHeadersRead(context, id, headers, dependency, weight, exclusive, padding, end);
+                    return id;
                 });
+            }
+        });
     }
 
     /** The call whose handler is being started; the server must use the direct executor. */
@@ -63,36 +52,18 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
      */
     public ChannelFuture write(byte[] bytes) {
         var written = context.newPromise();
-        context.executor()
-                .execute(
-                        () -> {
-                            var stream = http2.connection().stream(id);
-                            if (stream == null || stream.isResetSent()) {
-                                var _ = written.setFailure(new ClosedChannelException());
-                                return;
-                            }
-                            if (!stream.isHeadersSent()) {
-                                var _ =
-                                        http2.encoder()
-                                                .writeHeaders(
-                                                        context,
-                                                        id,
-                                                        headers(),
-                                                        0,
-                                                        false,
-                                                        context.newPromise());
-                            }
-                            var _ =
-                                    http2.encoder()
-                                            .writeData(
-                                                    context,
-                                                    id,
-                                                    Unpooled.wrappedBuffer(bytes),
-                                                    0,
-                                                    false,
-                                                    written);
-                            http2.flush(context);
-                        });
+        context.executor().execute(() -> {
+            var stream = http2.connection().stream(id);
+            if (stream == null || stream.isResetSent()) {
+                var _ = written.setFailure(new ClosedChannelException());
+                return;
+            }
+            if (!stream.isHeadersSent()) {
+                var _ = http2.encoder().writeHeaders(context, id, headers(), 0, false, context.newPromise());
+            }
+            var _ = http2.encoder().writeData(context, id, Unpooled.wrappedBuffer(bytes), 0, false, written);
+            http2.flush(context);
+        });
         return written;
     }
 
@@ -123,9 +94,7 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
         if (stream != null
                 && (stream.state().remoteSideOpen()
                         || http2.encoder().flowController().hasFlowControlled(stream))) {
-            var _ =
-                    http2.resetStream(
-                            context, id, Http2Error.NO_ERROR.code(), context.newPromise());
+            var _ = http2.resetStream(context, id, Http2Error.NO_ERROR.code(), context.newPromise());
             context.flush();
         }
     }

@@ -12,13 +12,15 @@ final class StreamAdmission {
     long reserved;
 
     /** The pending reservation, while waiting for memory. */
-    @Nullable CompletableFuture<Boolean> pending;
+    @Nullable
+    CompletableFuture<Boolean> pending;
 
     /** Bytes consumed while waiting; they are returned to the window on admission. */
     int deferredBytes;
 
     /** The deadline for the rest of the message. */
-    @Nullable Future<?> deadline;
+    @Nullable
+    Future<?> deadline;
 
     boolean closed;
 

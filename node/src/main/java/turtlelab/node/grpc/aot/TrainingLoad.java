@@ -47,11 +47,10 @@ public final class TrainingLoad {
      */
     public static void run(List<InetSocketAddress> clients, int requests, Duration timeout)
             throws InterruptedException {
-        var channels =
-                clients.stream()
-                        .map(address -> NettyChannelBuilder.forAddress(address).usePlaintext())
-                        .map(NettyChannelBuilder::build)
-                        .toList();
+        var channels = clients.stream()
+                .map(address -> NettyChannelBuilder.forAddress(address).usePlaintext())
+                .map(NettyChannelBuilder::build)
+                .toList();
         try {
             var load = new TrainingLoad(channels, requests);
             for (int i = 0; i < CONCURRENCY; i++) {
@@ -83,12 +82,11 @@ public final class TrainingLoad {
     }
 
     private static TxnRequest txn(ByteString key) {
-        var exists =
-                Compare.newBuilder()
-                        .setKey(key)
-                        .setTarget(Compare.CompareTarget.VERSION)
-                        .setResult(Compare.CompareResult.GREATER)
-                        .setVersion(0);
+        var exists = Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.VERSION)
+                .setResult(Compare.CompareResult.GREATER)
+                .setVersion(0);
         var write = RequestOp.newBuilder().setRequestPut(put(key));
         return TxnRequest.newBuilder()
                 .addCompare(exists)
@@ -99,11 +97,13 @@ public final class TrainingLoad {
     }
 
     private static RangeRequest range(ByteString key, boolean serializable) {
-        return RangeRequest.newBuilder().setKey(key).setSerializable(serializable).build();
+        return RangeRequest.newBuilder()
+                .setKey(key)
+                .setSerializable(serializable)
+                .build();
     }
 
-    private <Q extends MessageLite, A extends MessageLite> void send(
-            int n, MethodDescriptor<Q, A> method, Q request) {
+    private <Q extends MessageLite, A extends MessageLite> void send(int n, MethodDescriptor<Q, A> method, Q request) {
         var channel = channels.get(n % channels.size());
         var call = channel.newCall(method, CallOptions.DEFAULT);
         ClientCalls.asyncUnaryCall(call, request, new ThenNext<>());

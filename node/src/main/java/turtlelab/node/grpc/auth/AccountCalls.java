@@ -52,8 +52,7 @@ public final class AccountCalls {
     private static final Logger LOG = LoggerFactory.getLogger(AccountCalls.class);
     private static final int SHORT_PASSWORD = 8;
 
-    private static final Pattern BCRYPT =
-            Pattern.compile("\\$2[aby]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
     private final AuthGuard guard;
     private final PasswordHasher passwordHasher;
     private final Executor hashing;
@@ -73,24 +72,17 @@ public final class AccountCalls {
         return new LoginCall(guard, passwordHasher, hashing);
     }
 
-    public CompletableFuture<RpcResult<AuthEnableResponse>> enable(
-            AuthEnableRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<AuthEnableResponse>> enable(AuthEnableRequest request, AuthInfo auth) {
         return change(new AccountChange.Enable(), auth, AuthEnableResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<RpcResult<AuthDisableResponse>> disable(
-            AuthDisableRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<AuthDisableResponse>> disable(AuthDisableRequest request, AuthInfo auth) {
         return change(new AccountChange.Disable(), auth, AuthDisableResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<RpcResult<AuthUserAddResponse>> addUser(
-            AuthUserAddRequest request, AuthInfo auth) {
-        AuthenticatedCall<String, AuthUserAddResponse> adding =
-                (hash, by) ->
-                        change(
-                                new AccountChange.AddUser(request.getName(), hash),
-                                by,
-                                AuthUserAddResponse.getDefaultInstance());
+    public CompletableFuture<RpcResult<AuthUserAddResponse>> addUser(AuthUserAddRequest request, AuthInfo auth) {
+        AuthenticatedCall<String, AuthUserAddResponse> adding = (hash, by) -> change(
+                new AccountChange.AddUser(request.getName(), hash), by, AuthUserAddResponse.getDefaultInstance());
         return request.getOptions().getNoPassword()
                 ? adding.handle("", auth)
                 : withHash(request.getHashedPassword(), adding).handle(request.getPassword(), auth);
@@ -98,21 +90,17 @@ public final class AccountCalls {
 
     public CompletableFuture<RpcResult<AuthUserChangePasswordResponse>> setPassword(
             AuthUserChangePasswordRequest request, AuthInfo auth) {
-        AuthenticatedCall<String, AuthUserChangePasswordResponse> setting =
-                (hash, by) ->
-                        change(
-                                new AccountChange.SetPassword(request.getName(), hash),
-                                by,
-                                AuthUserChangePasswordResponse.getDefaultInstance());
+        AuthenticatedCall<String, AuthUserChangePasswordResponse> setting = (hash, by) -> change(
+                new AccountChange.SetPassword(request.getName(), hash),
+                by,
+                AuthUserChangePasswordResponse.getDefaultInstance());
         return withHash(request.getHashedPassword(), setting).handle(request.getPassword(), auth);
     }
 
     public CompletableFuture<RpcResult<AuthUserDeleteResponse>> deleteUser(
             AuthUserDeleteRequest request, AuthInfo auth) {
         return change(
-                new AccountChange.DeleteUser(request.getName()),
-                auth,
-                AuthUserDeleteResponse.getDefaultInstance());
+                new AccountChange.DeleteUser(request.getName()), auth, AuthUserDeleteResponse.getDefaultInstance());
     }
 
     public CompletableFuture<RpcResult<AuthUserGrantRoleResponse>> grantRole(
@@ -131,27 +119,20 @@ public final class AccountCalls {
                 AuthUserRevokeRoleResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<RpcResult<AuthRoleAddResponse>> addRole(
-            AuthRoleAddRequest request, AuthInfo auth) {
-        return change(
-                new AccountChange.AddRole(request.getName()),
-                auth,
-                AuthRoleAddResponse.getDefaultInstance());
+    public CompletableFuture<RpcResult<AuthRoleAddResponse>> addRole(AuthRoleAddRequest request, AuthInfo auth) {
+        return change(new AccountChange.AddRole(request.getName()), auth, AuthRoleAddResponse.getDefaultInstance());
     }
 
     public CompletableFuture<RpcResult<AuthRoleDeleteResponse>> deleteRole(
             AuthRoleDeleteRequest request, AuthInfo auth) {
         return change(
-                new AccountChange.DeleteRole(request.getRole()),
-                auth,
-                AuthRoleDeleteResponse.getDefaultInstance());
+                new AccountChange.DeleteRole(request.getRole()), auth, AuthRoleDeleteResponse.getDefaultInstance());
     }
 
     public CompletableFuture<RpcResult<AuthRoleRevokePermissionResponse>> revokePermission(
             AuthRoleRevokePermissionRequest request, AuthInfo auth) {
         return change(
-                new AccountChange.RevokePermission(
-                        request.getRole(), range(request.getKey(), request.getRangeEnd())),
+                new AccountChange.RevokePermission(request.getRole(), range(request.getKey(), request.getRangeEnd())),
                 auth,
                 AuthRoleRevokePermissionResponse.getDefaultInstance());
     }
@@ -161,16 +142,13 @@ public final class AccountCalls {
         var given = request.getPerm();
         var type = given.getPermType();
         if (!request.hasPerm() || type == turtlelab.api.Permission.Type.UNRECOGNIZED) {
-            return CompletableFuture.completedFuture(
-                    RpcResult.failed(
-                            guard.check(auth, RequiredPermission.Level.ROOT)
-                                    .orElse(EtcdError.NO_PERMISSION_GIVEN)));
+            return CompletableFuture.completedFuture(RpcResult.failed(
+                    guard.check(auth, RequiredPermission.Level.ROOT).orElse(EtcdError.NO_PERMISSION_GIVEN)));
         }
-        var permission =
-                new Permission(
-                        range(given.getKey(), given.getRangeEnd()),
-                        type != turtlelab.api.Permission.Type.WRITE,
-                        type != turtlelab.api.Permission.Type.READ);
+        var permission = new Permission(
+                range(given.getKey(), given.getRangeEnd()),
+                type != turtlelab.api.Permission.Type.WRITE,
+                type != turtlelab.api.Permission.Type.READ);
         return change(
                 new AccountChange.GrantPermission(request.getName(), permission),
                 auth,
@@ -182,8 +160,7 @@ public final class AccountCalls {
     }
 
     /** Uses the request's {@code hashedPassword} when it has no plain password. */
-    private <A> AuthenticatedCall<String, A> withHash(
-            String given, AuthenticatedCall<String, A> call) {
+    private <A> AuthenticatedCall<String, A> withHash(String given, AuthenticatedCall<String, A> call) {
 
         return (password, auth) -> {
             if (given.isEmpty() || !password.isEmpty()) {
@@ -192,10 +169,8 @@ public final class AccountCalls {
             var hash = decodeHash(given);
             return hash.isPresent()
                     ? call.handle(hash.get(), auth)
-                    : CompletableFuture.completedFuture(
-                            RpcResult.failed(
-                                    guard.check(auth, RequiredPermission.Level.ROOT)
-                                            .orElse(EtcdError.INVALID_AUTH_CHANGE)));
+                    : CompletableFuture.completedFuture(RpcResult.failed(
+                            guard.check(auth, RequiredPermission.Level.ROOT).orElse(EtcdError.INVALID_AUTH_CHANGE)));
         };
     }
 
@@ -212,27 +187,20 @@ public final class AccountCalls {
     /** Hashes the password before the call, but only after checking that the user is root. */
     private <A> AuthenticatedCall<String, A> hashed(AuthenticatedCall<String, A> call) {
         AuthenticatedCall<String, A> working =
-                (password, auth) ->
-                        CompletableFuture.supplyAsync(() -> hash(password), hashing)
-                                .thenCompose(hash -> call.handle(hash, auth));
-        return (password, auth) ->
-                guard.afterReadIndex(
-                        () ->
-                                guard.require(RequiredPermission.Level.ROOT, working)
-                                        .handle(password, auth));
+                (password, auth) -> CompletableFuture.supplyAsync(() -> hash(password), hashing)
+                        .thenCompose(hash -> call.handle(hash, auth));
+        return (password, auth) -> guard.afterReadIndex(
+                () -> guard.require(RequiredPermission.Level.ROOT, working).handle(password, auth));
     }
 
     private String hash(String password) {
         if (password.length() < SHORT_PASSWORD) {
-            LOG.warn(
-                    "a password of fewer than {} characters was set: it is easy to guess",
-                    SHORT_PASSWORD);
+            LOG.warn("a password of fewer than {} characters was set: it is easy to guess", SHORT_PASSWORD);
         }
         return passwordHasher.hash(password);
     }
 
-    private <A extends Message> CompletableFuture<RpcResult<A>> change(
-            AccountChange change, AuthInfo auth, A empty) {
+    private <A extends Message> CompletableFuture<RpcResult<A>> change(AccountChange change, AuthInfo auth, A empty) {
         return guard.replica()
                 .execute(Command.sentBy(auth, new Command.ChangeAccounts(change)))
                 .thenApply(outcome -> RpcResult.of(outcome, _ -> withHeader(empty)));
@@ -240,11 +208,10 @@ public final class AccountCalls {
 
     @SuppressWarnings("unchecked") // A message's builder builds the same type.
     private <A extends Message> A withHeader(A empty) {
-        return (A)
-                empty.toBuilder()
-                        .setField(
-                                empty.getDescriptorForType().findFieldByName("header"),
-                                new ResponseHeaders(guard.replica()).now())
-                        .build();
+        return (A) empty.toBuilder()
+                .setField(
+                        empty.getDescriptorForType().findFieldByName("header"),
+                        new ResponseHeaders(guard.replica()).now())
+                .build();
     }
 }

@@ -25,53 +25,43 @@ import turtlelab.node.state.auth.RequiredPermission;
 
 /** The read-only calls of etcd's Auth service, all linearizable. */
 public record AccountReads(AuthGuard guard) {
-    public CompletableFuture<RpcResult<AuthUserGetResponse>> user(
-            AuthUserGetRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<AuthUserGetResponse>> user(AuthUserGetRequest request, AuthInfo auth) {
         var response = AuthUserGetResponse.newBuilder();
         return read(
                 auth,
                 new RequiredPermission.BeUser(request.getName()),
-                all ->
-                        all.user(request.getName())
-                                .map(it -> response.setHeader(header()).addAllRoles(it.roles()))
-                                .map(it -> RpcResult.ok(it.build()))
-                                .orElse(RpcResult.failed(EtcdError.USER_NOT_FOUND)));
+                all -> all.user(request.getName())
+                        .map(it -> response.setHeader(header()).addAllRoles(it.roles()))
+                        .map(it -> RpcResult.ok(it.build()))
+                        .orElse(RpcResult.failed(EtcdError.USER_NOT_FOUND)));
     }
 
-    public CompletableFuture<RpcResult<AuthRoleGetResponse>> role(
-            AuthRoleGetRequest request, AuthInfo auth) {
-        return read(
-                auth,
-                new RequiredPermission.HaveRole(request.getRole()),
-                all -> describe(all, request.getRole()));
+    public CompletableFuture<RpcResult<AuthRoleGetResponse>> role(AuthRoleGetRequest request, AuthInfo auth) {
+        return read(auth, new RequiredPermission.HaveRole(request.getRole()), all -> describe(all, request.getRole()));
     }
 
-    public CompletableFuture<RpcResult<AuthUserListResponse>> users(
-            AuthUserListRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<AuthUserListResponse>> users(AuthUserListRequest request, AuthInfo auth) {
         var response = AuthUserListResponse.newBuilder();
         return read(
                 auth,
                 RequiredPermission.Level.ROOT,
-                all ->
-                        RpcResult.ok(
-                                response.setHeader(header()).addAllUsers(all.userNames()).build()));
+                all -> RpcResult.ok(response.setHeader(header())
+                        .addAllUsers(all.userNames())
+                        .build()));
     }
 
-    public CompletableFuture<RpcResult<AuthRoleListResponse>> roles(
-            AuthRoleListRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<AuthRoleListResponse>> roles(AuthRoleListRequest request, AuthInfo auth) {
         var response = AuthRoleListResponse.newBuilder();
         return read(
                 auth,
                 RequiredPermission.Level.ROOT,
-                all ->
-                        RpcResult.ok(
-                                response.setHeader(header()).addAllRoles(all.roleNames()).build()));
+                all -> RpcResult.ok(response.setHeader(header())
+                        .addAllRoles(all.roleNames())
+                        .build()));
     }
 
-    public CompletableFuture<RpcResult<AuthStatusResponse>> status(
-            AuthStatusRequest request, AuthInfo auth) {
-        return read(
-                auth, RequiredPermission.Level.ROOT, all -> RpcResult.ok(statusOf(header(), all)));
+    public CompletableFuture<RpcResult<AuthStatusResponse>> status(AuthStatusRequest request, AuthInfo auth) {
+        return read(auth, RequiredPermission.Level.ROOT, all -> RpcResult.ok(statusOf(header(), all)));
     }
 
     private RpcResult<AuthRoleGetResponse> describe(Accounts all, String name) {
@@ -92,11 +82,10 @@ public record AccountReads(AuthGuard guard) {
 
     private <A> CompletableFuture<RpcResult<A>> read(
             AuthInfo auth, RequiredPermission required, Function<Accounts, RpcResult<A>> query) {
-        Supplier<RpcResult<A>> describe = () -> query.apply(guard.replica().state().accounts());
+        Supplier<RpcResult<A>> describe =
+                () -> query.apply(guard.replica().state().accounts());
         return guard.afterReadIndex(
-                () ->
-                        CompletableFuture.completedFuture(
-                                guard.authorizedRead(auth, required, describe)));
+                () -> CompletableFuture.completedFuture(guard.authorizedRead(auth, required, describe)));
     }
 
     private ResponseHeader header() {

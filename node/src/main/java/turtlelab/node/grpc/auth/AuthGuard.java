@@ -41,8 +41,7 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
     }
 
     /** Authorizes a read before and after it runs, since a permission may be revoked meanwhile. */
-    public <A> RpcResult<A> authorizedRead(
-            AuthInfo auth, RequiredPermission required, Supplier<RpcResult<A>> read) {
+    public <A> RpcResult<A> authorizedRead(AuthInfo auth, RequiredPermission required, Supplier<RpcResult<A>> read) {
         var refusal = check(auth, required);
         if (refusal.isPresent()) {
             return RpcResult.failed(refusal.get());
@@ -52,26 +51,22 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
     }
 
     /** Wraps a call so that it requires a permission. */
-    public <Q, A> AuthenticatedCall<Q, A> require(
-            RequiredPermission required, AuthenticatedCall<Q, A> call) {
-        return (request, auth) ->
-                check(auth, required)
-                        .map(it -> CompletableFuture.completedFuture(RpcResult.<A>failed(it)))
-                        .orElseGet(() -> call.handle(request, auth));
+    public <Q, A> AuthenticatedCall<Q, A> require(RequiredPermission required, AuthenticatedCall<Q, A> call) {
+        return (request, auth) -> check(auth, required)
+                .map(it -> CompletableFuture.completedFuture(RpcResult.<A>failed(it)))
+                .orElseGet(() -> call.handle(request, auth));
     }
 
     /**
      * Wraps a cluster-wide change that cannot be authorized at apply time. It requires root,
      * checked once this member has caught up.
      */
-    public <Q, A> AuthenticatedCall<Q, A> requireRoot(
-            Function<Q, CompletableFuture<RpcResult<A>>> call) {
+    public <Q, A> AuthenticatedCall<Q, A> requireRoot(Function<Q, CompletableFuture<RpcResult<A>>> call) {
         AuthenticatedCall<Q, A> authorized =
                 require(RequiredPermission.Level.ROOT, (request, _) -> call.apply(request));
-        return (request, auth) ->
-                replica.hasCaughtUp()
-                        ? authorized.handle(request, auth)
-                        : afterReadIndex(() -> authorized.handle(request, auth));
+        return (request, auth) -> replica.hasCaughtUp()
+                ? authorized.handle(request, auth)
+                : afterReadIndex(() -> authorized.handle(request, auth));
     }
 
     /**
@@ -80,30 +75,21 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
      */
     public <Q, A> StreamServer<Q, A> failOnAuthEnable(StreamServer<Q, A> server) {
         return (sink, headers) ->
-                server.open(
-                        replica.state().accounts().enabled()
-                                ? sink
-                                : new PreAuthSink<>(sink, replica),
-                        headers);
+                server.open(replica.state().accounts().enabled() ? sink : new PreAuthSink<>(sink, replica), headers);
     }
 
     /** Runs the call after a ReadIndex. */
-    public <A> CompletableFuture<RpcResult<A>> afterReadIndex(
-            Supplier<CompletableFuture<RpcResult<A>>> call) {
+    public <A> CompletableFuture<RpcResult<A>> afterReadIndex(Supplier<CompletableFuture<RpcResult<A>>> call) {
         return replica.readIndex()
-                .thenCompose(
-                        readIndex ->
-                                readIndex.confirmed()
-                                        ? call.get()
-                                        : CompletableFuture.completedFuture(
-                                                RpcResult.failed(EtcdError.of(readIndex))));
+                .thenCompose(readIndex -> readIndex.confirmed()
+                        ? call.get()
+                        : CompletableFuture.completedFuture(RpcResult.failed(EtcdError.of(readIndex))));
     }
 
     /**
      * Authenticates and runs a call, catching up first if the token may be newer than local state.
      */
-    public <Q, A> CompletableFuture<RpcResult<A>> call(
-            AuthenticatedCall<Q, A> call, Q request, Metadata headers) {
+    public <Q, A> CompletableFuture<RpcResult<A>> call(AuthenticatedCall<Q, A> call, Q request, Metadata headers) {
         return isBehind(headers)
                 ? afterReadIndex(() -> call.handle(request, authenticate(headers)))
                 : call.handle(request, authenticate(headers));
@@ -111,29 +97,25 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
 
     /** Wraps a stream so that it requires a permission, catching up first if the token needs it. */
     public <Q, A> StreamServer<Q, A> wrap(RequiredPermission required, StreamServer<Q, A> server) {
-        StreamServer<Q, A> authorized =
-                (sink, headers) -> {
-                    var refusal = check(authenticate(headers), required);
-                    refusal.ifPresent(sink::fail);
-                    return refusal.isPresent() ? StreamListener.noop() : server.open(sink, headers);
-                };
+        StreamServer<Q, A> authorized = (sink, headers) -> {
+            var refusal = check(authenticate(headers), required);
+            refusal.ifPresent(sink::fail);
+            return refusal.isPresent() ? StreamListener.noop() : server.open(sink, headers);
+        };
         return (sink, headers) -> {
             if (!isBehind(headers)) {
                 return authorized.open(sink, headers);
             }
             var deferred = new DeferredStreamListener<Q>(() -> {});
-            var _ =
-                    replica.readIndex()
-                            .thenRun(() -> deferred.begin(authorized.open(sink, headers)))
-                            .exceptionally(bug -> DeferredStreamListener.fail(sink, bug));
+            var _ = replica.readIndex()
+                    .thenRun(() -> deferred.begin(authorized.open(sink, headers)))
+                    .exceptionally(bug -> DeferredStreamListener.fail(sink, bug));
             return deferred;
         };
     }
 
     private boolean isBehind(Metadata headers) {
         var token = CredentialsInterceptor.token(headers);
-        return !token.isEmpty()
-                && tokens.isPresent()
-                && tokens.get().mayBeAhead(token, replica.state());
+        return !token.isEmpty() && tokens.isPresent() && tokens.get().mayBeAhead(token, replica.state());
     }
 }

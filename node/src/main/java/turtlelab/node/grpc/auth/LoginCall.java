@@ -24,14 +24,10 @@ import turtlelab.node.state.auth.AuthUser;
 record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashing)
         implements AuthenticatedCall<AuthenticateRequest, AuthenticateResponse> {
     @Override
-    public CompletableFuture<RpcResult<AuthenticateResponse>> handle(
-            AuthenticateRequest request, AuthInfo auth) {
-        return guard.afterReadIndex(
-                () ->
-                        accounts().enabled()
-                                ? CompletableFuture.completedFuture(request)
-                                        .thenComposeAsync(this::check, hashing)
-                                : failed(EtcdError.AUTH_OFF));
+    public CompletableFuture<RpcResult<AuthenticateResponse>> handle(AuthenticateRequest request, AuthInfo auth) {
+        return guard.afterReadIndex(() -> accounts().enabled()
+                ? CompletableFuture.completedFuture(request).thenComposeAsync(this::check, hashing)
+                : failed(EtcdError.AUTH_OFF));
     }
 
     private CompletableFuture<RpcResult<AuthenticateResponse>> check(AuthenticateRequest request) {
@@ -48,15 +44,12 @@ record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashin
         return switch (guard.tokens().orElse(null)) {
             case null -> failed(EtcdError.AUTH_FAILED);
             case SimpleTokens simple ->
-                    replicateToken(
-                            simple.newSecret(),
-                            new AuthInfo(AuthInfo.Method.LOGIN, name, now.revision()));
+                replicateToken(simple.newSecret(), new AuthInfo(AuthInfo.Method.LOGIN, name, now.revision()));
             case JwtTokens signed ->
-                    CompletableFuture.completedFuture(
-                            signed.issue(name, now.revision())
-                                    .map(this::response)
-                                    .map(RpcResult::ok)
-                                    .orElse(RpcResult.failed(EtcdError.CANNOT_SIGN)));
+                CompletableFuture.completedFuture(signed.issue(name, now.revision())
+                        .map(this::response)
+                        .map(RpcResult::ok)
+                        .orElse(RpcResult.failed(EtcdError.CANNOT_SIGN)));
         };
     }
 
@@ -73,13 +66,10 @@ record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashin
         }
     }
 
-    private CompletableFuture<RpcResult<AuthenticateResponse>> replicateToken(
-            String secret, AuthInfo user) {
+    private CompletableFuture<RpcResult<AuthenticateResponse>> replicateToken(String secret, AuthInfo user) {
         return guard.replica()
                 .execute(new Command.LogIn(SimpleTokens.digest(secret), user))
-                .thenApply(
-                        outcome ->
-                                RpcResult.of(outcome, it -> response(secret + "." + it.index())));
+                .thenApply(outcome -> RpcResult.of(outcome, it -> response(secret + "." + it.index())));
     }
 
     private AuthenticateResponse response(String token) {

@@ -24,8 +24,7 @@ import turtlelab.node.state.auth.RequiredPermission;
  * their round trip to a quorum, and responds in order. It reads nothing while the client is not
  * reading responses.
  */
-public final class KeepAliveServer
-        implements StreamServer<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
+public final class KeepAliveServer implements StreamServer<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
     private static final int MAX_READ_AHEAD = 2048;
 
     private final AuthGuard guard;
@@ -39,8 +38,7 @@ public final class KeepAliveServer
     }
 
     @Override
-    public StreamListener<LeaseKeepAliveRequest> open(
-            ResponseSink<LeaseKeepAliveResponse> sink, Metadata metadata) {
+    public StreamListener<LeaseKeepAliveRequest> open(ResponseSink<LeaseKeepAliveResponse> sink, Metadata metadata) {
         return new Stream(sink, guard.authenticate(metadata));
     }
 
@@ -111,8 +109,7 @@ public final class KeepAliveServer
                 }
             } else if (!isRequested
                     && sink.isReady()
-                    && (pending.isEmpty()
-                            || (pending.size() < MAX_READ_AHEAD && lessor.hasSpareCapacity()))) {
+                    && (pending.isEmpty() || (pending.size() < MAX_READ_AHEAD && lessor.hasSpareCapacity()))) {
                 isRequested = true;
                 sink.requestMore(1);
             }
@@ -120,7 +117,7 @@ public final class KeepAliveServer
 
         private void respond(long id, LeaseResult result) {
             switch (result) {
-                case LeaseResult.Alive(var left, _, _) -> send(id, left);
+                case LeaseResult.Alive(var left, var _, var _) -> send(id, left);
                 case LeaseResult.NotFound _ -> send(id, 0);
                 case LeaseResult.Failed(var reason) -> sink.fail(EtcdError.of(reason));
                 case LeaseResult.TimedOut _ -> sink.fail(EtcdError.TIMED_OUT);
@@ -128,12 +125,11 @@ public final class KeepAliveServer
         }
 
         private void send(long id, long ttl) {
-            sink.send(
-                    LeaseKeepAliveResponse.newBuilder()
-                            .setHeader(headers.now())
-                            .setID(id)
-                            .setTTL(ttl)
-                            .build());
+            sink.send(LeaseKeepAliveResponse.newBuilder()
+                    .setHeader(headers.now())
+                    .setID(id)
+                    .setTTL(ttl)
+                    .build());
         }
     }
 }

@@ -47,32 +47,24 @@ public final class LeaseCalls {
         this.readers = readers;
     }
 
-    public CompletableFuture<RpcResult<LeaseGrantResponse>> grant(
-            LeaseGrantRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<LeaseGrantResponse>> grant(LeaseGrantRequest request, AuthInfo auth) {
         return lessor.grant(request.getID(), request.getTTL(), auth)
-                .thenApply(
-                        grant ->
-                                RpcResult.of(
-                                        grant.outcome(),
-                                        _ ->
-                                                LeaseGrantResponse.newBuilder()
-                                                        .setHeader(headers.now())
-                                                        .setID(grant.id())
-                                                        .setTTL(grant.ttlSeconds())
-                                                        .build()));
+                .thenApply(grant -> RpcResult.of(
+                        grant.outcome(),
+                        _ -> LeaseGrantResponse.newBuilder()
+                                .setHeader(headers.now())
+                                .setID(grant.id())
+                                .setTTL(grant.ttlSeconds())
+                                .build()));
     }
 
-    public CompletableFuture<RpcResult<LeaseRevokeResponse>> revoke(
-            LeaseRevokeRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<LeaseRevokeResponse>> revoke(LeaseRevokeRequest request, AuthInfo auth) {
         return lessor.revoke(request.getID(), auth)
-                .thenApply(
-                        outcome ->
-                                RpcResult.of(
-                                        outcome,
-                                        _ ->
-                                                LeaseRevokeResponse.newBuilder()
-                                                        .setHeader(headers.now())
-                                                        .build()));
+                .thenApply(outcome -> RpcResult.of(
+                        outcome,
+                        _ -> LeaseRevokeResponse.newBuilder()
+                                .setHeader(headers.now())
+                                .build()));
     }
 
     public CompletableFuture<RpcResult<LeaseTimeToLiveResponse>> timeToLive(
@@ -83,19 +75,14 @@ public final class LeaseCalls {
         }
         return lessor.timeToLive(request.getID(), request.getKeys())
                 .thenApplyAsync(
-                        result ->
-                                guard.authorizedRead(
-                                        auth,
-                                        permissionFor(result),
-                                        () -> ttlResponse(request.getID(), result)),
+                        result -> guard.authorizedRead(
+                                auth, permissionFor(result), () -> ttlResponse(request.getID(), result)),
                         readers);
     }
 
-    public CompletableFuture<RpcResult<LeaseLeasesResponse>> leases(
-            LeaseLeasesRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<LeaseLeasesResponse>> leases(LeaseLeasesRequest request, AuthInfo auth) {
         return CompletableFuture.supplyAsync(
-                () -> guard.authorizedRead(auth, new RequiredPermission.AllLeases(), this::list),
-                readers);
+                () -> guard.authorizedRead(auth, new RequiredPermission.AllLeases(), this::list), readers);
     }
 
     private RpcResult<LeaseLeasesResponse> list() {
@@ -105,14 +92,16 @@ public final class LeaseCalls {
     }
 
     private RpcResult<LeaseTimeToLiveResponse> ttlResponse(long id, LeaseResult result) {
-        var response = LeaseTimeToLiveResponse.newBuilder().setHeader(headers.now()).setID(id);
+        var response =
+                LeaseTimeToLiveResponse.newBuilder().setHeader(headers.now()).setID(id);
         return switch (result) {
             case LeaseResult.Alive(var left, var granted, var keys) -> {
                 response.setTTL(left).setGrantedTTL(granted);
                 keys.forEach(key -> response.addKeys(UnsafeByteOperations.unsafeWrap(key.raw())));
                 yield RpcResult.ok(response.build());
             }
-            case LeaseResult.NotFound _ -> RpcResult.ok(response.setTTL(NO_LEASE).build());
+            case LeaseResult.NotFound _ ->
+                RpcResult.ok(response.setTTL(NO_LEASE).build());
             case LeaseResult.Failed(var reason) -> RpcResult.failed(EtcdError.of(reason));
             case LeaseResult.TimedOut _ -> RpcResult.failed(EtcdError.TIMED_OUT);
         };
@@ -120,7 +109,7 @@ public final class LeaseCalls {
 
     /** Authorization uses the keys that the leader returned, not the local ones. */
     private static RequiredPermission permissionFor(LeaseResult result) {
-        return result instanceof LeaseResult.Alive(_, _, var keys) && !keys.isEmpty()
+        return result instanceof LeaseResult.Alive(var _, var _, var keys) && !keys.isEmpty()
                 ? RequiredPermission.reading(keys.stream().map(KeyRange::single).toList())
                 : RequiredPermission.Level.ANY_USER;
     }

@@ -38,11 +38,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
         void handle(Q request, Client<A> client) throws InterruptedException;
     }
 
-    BlockingCall(
-            String name,
-            AuthGuard guard,
-            Function<Q, RequiredPermission> permission,
-            Handler<Q, A> handler) {
+    BlockingCall(String name, AuthGuard guard, Function<Q, RequiredPermission> permission, Handler<Q, A> handler) {
         this.guard = guard;
         this.permission = permission;
         this.name = name;

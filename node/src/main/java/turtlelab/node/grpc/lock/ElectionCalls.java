@@ -56,8 +56,7 @@ public final class ElectionCalls {
 
     /** Streams the current leader and every later change. */
     public StreamServer<LeaderRequest, LeaderResponse> observe() {
-        return new BlockingCall<>(
-                "observe", guard, ElectionCalls::readPermission, this::sendLeaders);
+        return new BlockingCall<>("observe", guard, ElectionCalls::readPermission, this::sendLeaders);
     }
 
     /** The first leader is read linearizably. Without a quorum, etcd also ends the stream empty. */
@@ -73,18 +72,14 @@ public final class ElectionCalls {
                 client.waiter());
     }
 
-    private void campaign(CampaignRequest request, Client<CampaignResponse> client)
-            throws InterruptedException {
-        var entry =
-                queues.as(client.auth())
-                        .enqueue(
-                                bytes(request.getName()),
-                                request.getLease(),
-                                bytes(request.getValue()));
+    private void campaign(CampaignRequest request, Client<CampaignResponse> client) throws InterruptedException {
+        var entry = queues.as(client.auth())
+                .enqueue(bytes(request.getName()), request.getLease(), bytes(request.getValue()));
         switch (entry) {
             case EnqueueResult.Failed(var outcome) -> client.fail(LockErrors.of(outcome));
             case EnqueueResult.Queued queued -> {
-                if (LockWait.await(queues.as(client.auth()), queued, client.waiter()).isPresent()) {
+                if (LockWait.await(queues.as(client.auth()), queued, client.waiter())
+                        .isPresent()) {
                     // As in etcd, the revision of the candidate's put, however long it waited.
                     var header = headers.at(queued.revision());
                     client.finish(elected(request, queued.lockKey(), header));
@@ -95,22 +90,19 @@ public final class ElectionCalls {
         }
     }
 
-    private static CampaignResponse elected(
-            CampaignRequest request, LockKey lockKey, ResponseHeader header) {
+    private static CampaignResponse elected(CampaignRequest request, LockKey lockKey, ResponseHeader header) {
         return CampaignResponse.newBuilder()
                 .setHeader(header)
-                .setLeader(
-                        LeaderKey.newBuilder()
-                                .setName(request.getName())
-                                .setKey(UnsafeByteOperations.unsafeWrap(lockKey.key().raw()))
-                                .setRev(lockKey.createRevision())
-                                .setLease(lockKey.lease()))
+                .setLeader(LeaderKey.newBuilder()
+                        .setName(request.getName())
+                        .setKey(UnsafeByteOperations.unsafeWrap(lockKey.key().raw()))
+                        .setRev(lockKey.createRevision())
+                        .setLease(lockKey.lease()))
                 .build();
     }
 
     /** Updates the leader's value, if it is still the leader. */
-    public CompletableFuture<RpcResult<ProclaimResponse>> proclaim(
-            ProclaimRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<ProclaimResponse>> proclaim(ProclaimRequest request, AuthInfo auth) {
         if (!request.hasLeader()) {
             return failed(EtcdError.NO_LEADER_FIELD);
         }
@@ -119,31 +111,23 @@ public final class ElectionCalls {
         }
         return queues.as(auth)
                 .set(lockKey(request.getLeader()), bytes(request.getValue()))
-                .thenApply(
-                        outcome ->
-                                outcome instanceof Outcome.Applied done && isDone(done)
-                                        ? RpcResult.ok(
-                                                ProclaimResponse.newBuilder()
-                                                        .setHeader(headers.of(done))
-                                                        .build())
-                                        : RpcResult.failed(LockErrors.of(outcome)));
+                .thenApply(outcome -> outcome instanceof Outcome.Applied done && isDone(done)
+                        ? RpcResult.ok(ProclaimResponse.newBuilder()
+                                .setHeader(headers.of(done))
+                                .build())
+                        : RpcResult.failed(LockErrors.of(outcome)));
     }
 
     private static boolean isDone(Outcome.Applied outcome) {
-        return outcome.result() instanceof ApplyResult.Kv(KvResult.TxnDone(var succeeded, _, _), _)
+        return outcome.result() instanceof ApplyResult.Kv(KvResult.TxnDone(var succeeded, var _, var _), var _)
                 && succeeded;
     }
 
     /** Returns the current leader. */
-    public CompletableFuture<RpcResult<LeaderResponse>> leader(
-            LeaderRequest request, AuthInfo auth) {
-        Supplier<RpcResult<LeaderResponse>> lookup =
-                () -> leader(queues.first(bytes(request.getName())));
-        return guard.afterReadIndex(
-                        () ->
-                                CompletableFuture.completedFuture(
-                                        guard.authorizedRead(
-                                                auth, readPermission(request), lookup)))
+    public CompletableFuture<RpcResult<LeaderResponse>> leader(LeaderRequest request, AuthInfo auth) {
+        Supplier<RpcResult<LeaderResponse>> lookup = () -> leader(queues.first(bytes(request.getName())));
+        return guard.afterReadIndex(() ->
+                        CompletableFuture.completedFuture(guard.authorizedRead(auth, readPermission(request), lookup)))
                 .thenApply(LockErrors::translate);
     }
 
@@ -154,8 +138,7 @@ public final class ElectionCalls {
     }
 
     /** Gives up leadership; succeeds even if it was already lost. */
-    public CompletableFuture<RpcResult<ResignResponse>> resign(
-            ResignRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<ResignResponse>> resign(ResignRequest request, AuthInfo auth) {
         if (!request.hasLeader()) {
             return failed(EtcdError.NO_LEADER_FIELD);
         }
@@ -164,14 +147,11 @@ public final class ElectionCalls {
         }
         return queues.as(auth)
                 .leave(lockKey(request.getLeader()))
-                .thenApply(
-                        outcome ->
-                                RpcResult.of(
-                                        outcome,
-                                        resigned ->
-                                                ResignResponse.newBuilder()
-                                                        .setHeader(headers.of(resigned))
-                                                        .build()))
+                .thenApply(outcome -> RpcResult.of(
+                        outcome,
+                        resigned -> ResignResponse.newBuilder()
+                                .setHeader(headers.of(resigned))
+                                .build()))
                 .thenApply(LockErrors::translate);
     }
 
@@ -184,8 +164,7 @@ public final class ElectionCalls {
 
     private static LockKey lockKey(LeaderKey leader) {
         var prefix = bytes(leader.getName());
-        return new LockKey(
-                prefix, bytes(leader.getKey()), leader.getRev(), leader.getLease(), false);
+        return new LockKey(prefix, bytes(leader.getKey()), leader.getRev(), leader.getLease(), false);
     }
 
     private static Bytes bytes(ByteString string) {

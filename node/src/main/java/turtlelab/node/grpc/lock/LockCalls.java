@@ -41,14 +41,12 @@ public final class LockCalls {
         return new BlockingCall<>(
                 "lock",
                 guard,
-                it ->
-                        RequiredPermission.readingAndWriting(
-                                LockQueues.keysOf(Bytes.wrap(it.getName().toByteArray()))),
+                it -> RequiredPermission.readingAndWriting(
+                        LockQueues.keysOf(Bytes.wrap(it.getName().toByteArray()))),
                 this::lock);
     }
 
-    private void lock(LockRequest request, Client<LockResponse> client)
-            throws InterruptedException {
+    private void lock(LockRequest request, Client<LockResponse> client) throws InterruptedException {
         var name = Bytes.wrap(request.getName().toByteArray());
         switch (queues.as(client.auth()).enqueue(name, request.getLease(), Bytes.EMPTY)) {
             case EnqueueResult.Failed(var outcome) -> client.fail(LockErrors.of(outcome));
@@ -56,11 +54,10 @@ public final class LockCalls {
                 var free = LockWait.await(queues.as(client.auth()), queued, client.waiter());
                 if (free.isPresent()) {
                     var key = queued.lockKey().key();
-                    client.finish(
-                            LockResponse.newBuilder()
-                                    .setHeader(headers.at(free.getAsLong()))
-                                    .setKey(UnsafeByteOperations.unsafeWrap(key.raw()))
-                                    .build());
+                    client.finish(LockResponse.newBuilder()
+                            .setHeader(headers.at(free.getAsLong()))
+                            .setKey(UnsafeByteOperations.unsafeWrap(key.raw()))
+                            .build());
                 } else {
                     client.fail(EtcdError.SESSION_EXPIRED);
                 }
@@ -69,8 +66,7 @@ public final class LockCalls {
     }
 
     /** Deletes the key of a lock, regardless of its owner. */
-    public CompletableFuture<RpcResult<UnlockResponse>> unlock(
-            UnlockRequest request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<UnlockResponse>> unlock(UnlockRequest request, AuthInfo auth) {
         var key = Bytes.wrap(request.getKey().toByteArray());
         if (key.isEmpty()) {
             return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.NO_LOCK_KEY));
@@ -78,14 +74,11 @@ public final class LockCalls {
         var delete = new Operation.Delete(KeyRange.single(key), false);
         return guard.replica()
                 .execute(Command.sentBy(auth, new Command.Write(delete)))
-                .thenApply(
-                        outcome ->
-                                RpcResult.of(
-                                        outcome,
-                                        deleted ->
-                                                UnlockResponse.newBuilder()
-                                                        .setHeader(headers.of(deleted))
-                                                        .build()))
+                .thenApply(outcome -> RpcResult.of(
+                        outcome,
+                        deleted -> UnlockResponse.newBuilder()
+                                .setHeader(headers.of(deleted))
+                                .build()))
                 .thenApply(LockErrors::translate);
     }
 }

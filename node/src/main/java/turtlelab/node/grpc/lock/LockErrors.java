@@ -26,8 +26,6 @@ final class LockErrors {
     }
 
     static <A> RpcResult<A> translate(RpcResult<A> rpcResult) {
-        return rpcResult instanceof RpcResult.Failed<A>(var error)
-                ? RpcResult.failed(of(error))
-                : rpcResult;
+        return rpcResult instanceof RpcResult.Failed<A>(var error) ? RpcResult.failed(of(error)) : rpcResult;
     }
 }

@@ -34,13 +34,13 @@ final class AlarmCalls {
         return switch (request.getAction()) {
             case GET -> list(request.getAlarm());
             case ACTIVATE ->
-                    kind(request.getAlarm())
-                            .map(kind -> change(new Command.RaiseAlarm(raised(request, kind))))
-                            .orElseGet(() -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM)));
+                kind(request.getAlarm())
+                        .map(kind -> change(new Command.RaiseAlarm(raised(request, kind))))
+                        .orElseGet(() -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM)));
             case DEACTIVATE ->
-                    kind(request.getAlarm())
-                            .map(kind -> change(new Command.DisarmAlarm(raised(request, kind))))
-                            .orElseGet(() -> completed(RpcResult.ok(message(List.of()))));
+                kind(request.getAlarm())
+                        .map(kind -> change(new Command.DisarmAlarm(raised(request, kind))))
+                        .orElseGet(() -> completed(RpcResult.ok(message(List.of()))));
             case UNRECOGNIZED -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM));
         };
     }
@@ -53,11 +53,9 @@ final class AlarmCalls {
 
     private CompletableFuture<RpcResult<AlarmResponse>> list(AlarmType type) {
         return replica.readIndex()
-                .thenApply(
-                        readIndex ->
-                                readIndex.confirmed()
-                                        ? RpcResult.ok(message(listed(type)))
-                                        : RpcResult.failed(EtcdError.of(readIndex)));
+                .thenApply(readIndex -> readIndex.confirmed()
+                        ? RpcResult.ok(message(listed(type)))
+                        : RpcResult.failed(EtcdError.of(readIndex)));
     }
 
     private List<RaisedAlarm> listed(AlarmType type) {
@@ -72,12 +70,10 @@ final class AlarmCalls {
 
     private static RpcResult<AlarmResponse> reply(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Applied(ApplyResult.Alarmed(var alarms), _, _) ->
-                    RpcResult.ok(message(alarms));
-            case Outcome.Applied(ApplyResult.Refused(var why), _, _) -> RpcResult.refused(why);
-            case Outcome.Applied(var other, _, _) ->
-                    throw new IllegalStateException(
-                            "unexpected result of an alarm command: " + other);
+            case Outcome.Applied(ApplyResult.Alarmed(var alarms), var _, var _) -> RpcResult.ok(message(alarms));
+            case Outcome.Applied(ApplyResult.Refused(var why), var _, var _) -> RpcResult.refused(why);
+            case Outcome.Applied(var other, var _, var _) ->
+                throw new IllegalStateException("unexpected result of an alarm command: " + other);
             case Outcome.NotApplied(var reason) -> RpcResult.failed(EtcdError.of(reason));
             case Outcome.Unknown(var reason) -> RpcResult.failed(EtcdError.of(reason));
         };
@@ -102,9 +98,7 @@ final class AlarmCalls {
         var response = AlarmResponse.newBuilder();
         for (var one : alarms) {
             response.addAlarms(
-                    AlarmMember.newBuilder()
-                            .setMemberID(one.member().value())
-                            .setAlarm(type(one.alarm())));
+                    AlarmMember.newBuilder().setMemberID(one.member().value()).setAlarm(type(one.alarm())));
         }
         return response.build();
     }

@@ -43,20 +43,19 @@ public final class MaintenanceCalls {
     public CompletableFuture<RpcResult<StatusResponse>> status(StatusRequest request) {
         var status = replica.status();
         var size = replica.state().size();
-        var response =
-                StatusResponse.newBuilder()
-                        .setHeader(headers.at(replica.state().kv().revision(), status.term()))
-                        .setVersion(info.version())
-                        .setStorageVersion(info.storageVersion())
-                        .setDbSizeQuota(info.quotaBytes())
-                        .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
-                        .setDbSize(size.allocated())
-                        .setDbSizeInUse(size.inUse())
-                        .setLeader(status.leader().value())
-                        .setRaftIndex(status.commitIndex())
-                        .setRaftAppliedIndex(status.appliedIndex())
-                        .setRaftTerm(status.term())
-                        .setIsLearner(status.role() == RaftRole.LEARNER);
+        var response = StatusResponse.newBuilder()
+                .setHeader(headers.at(replica.state().kv().revision(), status.term()))
+                .setVersion(info.version())
+                .setStorageVersion(info.storageVersion())
+                .setDbSizeQuota(info.quotaBytes())
+                .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
+                .setDbSize(size.allocated())
+                .setDbSizeInUse(size.inUse())
+                .setLeader(status.leader().value())
+                .setRaftIndex(status.commitIndex())
+                .setRaftAppliedIndex(status.appliedIndex())
+                .setRaftTerm(status.term())
+                .setIsLearner(status.role() == RaftRole.LEARNER);
         if (!status.hasLeader()) {
             response.addErrors(EtcdError.NO_LEADER.text());
         }
@@ -77,13 +76,9 @@ public final class MaintenanceCalls {
             return completed(RpcResult.ok(MoveLeaderResponse.getDefaultInstance()));
         }
         return replica.transferLeadership(target)
-                .thenApply(
-                        refusal ->
-                                refusal.<RpcResult<MoveLeaderResponse>>map(
-                                                reason -> RpcResult.failed(EtcdError.of(reason)))
-                                        .orElse(
-                                                RpcResult.ok(
-                                                        MoveLeaderResponse.getDefaultInstance())));
+                .thenApply(refusal -> refusal.<RpcResult<MoveLeaderResponse>>map(
+                                reason -> RpcResult.failed(EtcdError.of(reason)))
+                        .orElse(RpcResult.ok(MoveLeaderResponse.getDefaultInstance())));
     }
 
     public CompletableFuture<RpcResult<AlarmResponse>> alarm(AlarmRequest request) {
@@ -91,34 +86,24 @@ public final class MaintenanceCalls {
     }
 
     public CompletableFuture<RpcResult<DefragmentResponse>> defragment(DefragmentRequest request) {
-        return replica.maintenance()
-                .defragment()
-                .thenApply(_ -> RpcResult.ok(DefragmentResponse.getDefaultInstance()));
+        return replica.maintenance().defragment().thenApply(_ -> RpcResult.ok(DefragmentResponse.getDefaultInstance()));
     }
 
     public CompletableFuture<RpcResult<HashResponse>> hash(HashRequest request) {
         return replica.maintenance()
                 .hash()
-                .thenApply(
-                        sum ->
-                                RpcResult.ok(
-                                        HashResponse.newBuilder()
-                                                .setHeader(headers.now())
-                                                .setHash(sum)
-                                                .build()));
+                .thenApply(sum -> RpcResult.ok(HashResponse.newBuilder()
+                        .setHeader(headers.now())
+                        .setHash(sum)
+                        .build()));
     }
 
     public CompletableFuture<RpcResult<HashKVResponse>> hashKv(HashKVRequest request) {
         var revision = request.getRevision();
-        return replica.maintenance()
-                .etcdHash(revision, EtcdHash::update)
-                .thenApply(
-                        hash ->
-                                switch (hash) {
-                                    case KvHash.Hashed hashed -> RpcResult.ok(message(hashed));
-                                    case KvHash.Refused(var rejection) ->
-                                            RpcResult.refused(rejection);
-                                });
+        return replica.maintenance().etcdHash(revision, EtcdHash::update).thenApply(hash -> switch (hash) {
+            case KvHash.Hashed hashed -> RpcResult.ok(message(hashed));
+            case KvHash.Refused(var rejection) -> RpcResult.refused(rejection);
+        });
     }
 
     public CompletableFuture<RpcResult<DowngradeResponse>> downgrade(DowngradeRequest request) {

@@ -36,11 +36,7 @@ public final class SnapshotStream extends PacedStream<SnapshotRequest, SnapshotR
     private final ServerInfo info;
     private final Semaphore permits;
 
-    private SnapshotStream(
-            Replica replica,
-            Semaphore permits,
-            ResponseSink<SnapshotResponse> sink,
-            ServerInfo info) {
+    private SnapshotStream(Replica replica, Semaphore permits, ResponseSink<SnapshotResponse> sink, ServerInfo info) {
         super(sink, "snapshot-stream", SnapshotRequest.getDefaultInstance());
         this.replica = replica;
         this.permits = permits;
@@ -48,16 +44,14 @@ public final class SnapshotStream extends PacedStream<SnapshotRequest, SnapshotR
     }
 
     /** Limits concurrent streams, since each holds some chunks in memory. */
-    public static StreamServer<SnapshotRequest, SnapshotResponse> server(
-            Replica replica, ServerInfo info) {
+    public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica, ServerInfo info) {
         var permits = new Semaphore(MAX_STREAMS, true);
         return (sink, _) -> new SnapshotStream(replica, permits, sink, info);
     }
 
     @Override
     protected void serve(SnapshotRequest request) {
-        if (!Uninterruptibles.tryAcquireUninterruptibly(
-                permits, PERMIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!Uninterruptibles.tryAcquireUninterruptibly(permits, PERMIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
             sink.fail(EtcdError.TOO_MANY_REQUESTS);
             return;
         }
@@ -90,11 +84,10 @@ public final class SnapshotStream extends PacedStream<SnapshotRequest, SnapshotR
 
     private void send(ByteBuffer chunk, long remaining) throws ClosedChannelException {
         var blob = UnsafeByteOperations.unsafeWrap(chunk);
-        send(
-                SnapshotResponse.newBuilder()
-                        .setRemainingBytes(remaining)
-                        .setBlob(blob)
-                        .setVersion(info.storageVersion())
-                        .build());
+        send(SnapshotResponse.newBuilder()
+                .setRemainingBytes(remaining)
+                .setBlob(blob)
+                .setVersion(info.storageVersion())
+                .build());
     }
 }

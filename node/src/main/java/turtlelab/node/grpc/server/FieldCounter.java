@@ -32,8 +32,7 @@ final class FieldCounter {
     private boolean count(Descriptor type, int depth) throws IOException {
         for (int tag = input.readTag(); tag != 0 && --left >= 0; tag = input.readTag()) {
             var field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-            boolean isDelimited =
-                    WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+            boolean isDelimited = WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
             if (field != null
                     && isDelimited
                     && field.getType() == FieldDescriptor.Type.MESSAGE

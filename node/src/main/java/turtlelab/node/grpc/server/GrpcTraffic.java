@@ -8,18 +8,17 @@ import java.util.concurrent.atomic.LongAdder;
 public final class GrpcTraffic extends ServerStreamTracer.Factory {
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
-    private final ServerStreamTracer counting =
-            new ServerStreamTracer() {
-                @Override
-                public void inboundUncompressedSize(long bytes) {
-                    received.add(bytes);
-                }
+    private final ServerStreamTracer counting = new ServerStreamTracer() {
+        @Override
+        public void inboundUncompressedSize(long bytes) {
+            received.add(bytes);
+        }
 
-                @Override
-                public void outboundUncompressedSize(long bytes) {
-                    sent.add(bytes);
-                }
-            };
+        @Override
+        public void outboundUncompressedSize(long bytes) {
+            sent.add(bytes);
+        }
+    };
 
     /** All calls share one stateless tracer. */
     @Override

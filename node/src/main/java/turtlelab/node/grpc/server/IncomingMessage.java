@@ -24,19 +24,14 @@ sealed interface IncomingMessage<Q extends Message> {
     int MAX_DEPTH = 1000;
 
     /** Wraps a method so that parse errors are delivered instead of thrown. */
-    static <Q extends Message, A> MethodDescriptor<IncomingMessage<Q>, A> of(
-            MethodDescriptor<Q, A> method) {
-        var prototype =
-                ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller())
-                        .getMessagePrototype();
+    static <Q extends Message, A> MethodDescriptor<IncomingMessage<Q>, A> of(MethodDescriptor<Q, A> method) {
+        var prototype = ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
         // gRPC holds back the request of a unary call until the client half-closes; etcd does not.
-        var type =
-                method.getType().serverSendsOneMessage()
-                        ? MethodDescriptor.MethodType.CLIENT_STREAMING
-                        : MethodDescriptor.MethodType.BIDI_STREAMING;
+        var type = method.getType().serverSendsOneMessage()
+                ? MethodDescriptor.MethodType.CLIENT_STREAMING
+                : MethodDescriptor.MethodType.BIDI_STREAMING;
         return method.toBuilder(
-                        new RequestMarshaller<>(Objects.requireNonNull(prototype)),
-                        method.getResponseMarshaller())
+                        new RequestMarshaller<>(Objects.requireNonNull(prototype)), method.getResponseMarshaller())
                 .setType(type)
                 .build();
     }
@@ -50,14 +45,10 @@ sealed interface IncomingMessage<Q extends Message> {
         @Override
         public IncomingMessage<Q> parse(InputStream stream) {
             try {
-                if (stream instanceof KnownLength
-                        && stream.available() <= RequestBudget.SMALL_BYTES) {
+                if (stream instanceof KnownLength && stream.available() <= RequestBudget.SMALL_BYTES) {
                     return read(stream);
                 }
-                var replayable =
-                        stream.markSupported()
-                                ? stream
-                                : new ByteArrayInputStream(stream.readAllBytes());
+                var replayable = stream.markSupported() ? stream : new ByteArrayInputStream(stream.readAllBytes());
                 replayable.mark(Integer.MAX_VALUE);
                 if (!FieldCounter.fitsInMemory(replayable, prototype.getDescriptorForType())) {
                     return new Unreadable<>(EtcdError.TOO_MANY_ELEMENTS);

@@ -21,19 +21,16 @@ record LargeRangeSender(Http2Call call, GrpcTraffic traffic) {
 
     /** Sends on a virtual thread, which closes the reservation. */
     void start(Message summary, RangeParts parts, MemoryReservation reservation) {
-        Thread.ofVirtual()
-                .name("range-stream")
-                .start(
-                        () -> {
-                            Status status;
-                            try (reservation) {
-                                status = send(summary, parts);
-                            } catch (RuntimeException e) {
-                                LOG.error("a range could not be sent", e);
-                                status = EtcdError.INTERNAL.status();
-                            }
-                            end(status);
-                        });
+        Thread.ofVirtual().name("range-stream").start(() -> {
+            Status status;
+            try (reservation) {
+                status = send(summary, parts);
+            } catch (RuntimeException e) {
+                LOG.error("a range could not be sent", e);
+                status = EtcdError.INTERNAL.status();
+            }
+            end(status);
+        });
     }
 
     private Status send(Message summary, RangeParts parts) {
@@ -43,8 +40,8 @@ record LargeRangeSender(Http2Call call, GrpcTraffic traffic) {
             LOG.warn(why);
             return Status.RESOURCE_EXHAUSTED.withDescription(why);
         }
-        var inFlight =
-                call.write(ByteBuffer.allocate(1 + Integer.BYTES).putInt(1, (int) size).array());
+        var inFlight = call.write(
+                ByteBuffer.allocate(1 + Integer.BYTES).putInt(1, (int) size).array());
         for (var part : parts) {
             var bytes = part.toByteArray();
             if (!isSent(inFlight)) {

@@ -85,29 +85,26 @@ public final class RpcServer implements AutoCloseable {
      *
      * @param admission the limits applied before a request is read
      */
-    public static RpcServer start(
-            V3Api api, Replica replica, AdmissionConfig admission, KeepalivePolicy keepalive)
+    public static RpcServer start(V3Api api, Replica replica, AdmissionConfig admission, KeepalivePolicy keepalive)
             throws IOException {
         LIBRARY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
-        var handoff =
-                new NettyHandoff(channel -> AdmissionFlowController.install(channel, admission));
+        var handoff = new NettyHandoff(channel -> AdmissionFlowController.install(channel, admission));
         var loops = new EventLoops("grpc");
-        var builder =
-                NettyServerBuilder.forAddress(InetSocketAddress.createUnresolved("handoff", 0))
-                        .channelFactory(() -> handoff)
-                        .bossEventLoopGroup(loops)
-                        .workerEventLoopGroup(loops)
-                        .directExecutor()
-                        .intercept(new CredentialsInterceptor())
-                        .maxInboundMessageSize(admission.maxMessageBytes())
-                        .maxConcurrentCallsPerConnection(admission.maxStreams())
-                        .maxInboundMetadataSize(METADATA_BYTES)
-                        .flowControlWindow(RequestBudget.SMALL_BYTES)
-                        .withChildOption(ChannelOption.ALLOCATOR, admission.buffers())
-                        .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
-                        .handshakeTimeout(10, TimeUnit.SECONDS)
-                        .permitKeepAliveWithoutCalls(true)
-                        .addService(new HealthStatusManager().getHealthService());
+        var builder = NettyServerBuilder.forAddress(InetSocketAddress.createUnresolved("handoff", 0))
+                .channelFactory(() -> handoff)
+                .bossEventLoopGroup(loops)
+                .workerEventLoopGroup(loops)
+                .directExecutor()
+                .intercept(new CredentialsInterceptor())
+                .maxInboundMessageSize(admission.maxMessageBytes())
+                .maxConcurrentCallsPerConnection(admission.maxStreams())
+                .maxInboundMetadataSize(METADATA_BYTES)
+                .flowControlWindow(RequestBudget.SMALL_BYTES)
+                .withChildOption(ChannelOption.ALLOCATOR, admission.buffers())
+                .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
+                .handshakeTimeout(10, TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true)
+                .addService(new HealthStatusManager().getHealthService());
         if (keepalive.minTime().isPositive()) {
             builder.permitKeepAliveTime(keepalive.minTime().toNanos(), TimeUnit.NANOSECONDS);
         }
@@ -151,16 +148,14 @@ public final class RpcServer implements AutoCloseable {
                 name -> services.computeIfAbsent(name, ServerServiceDefinition::builder);
         api.unary().forEach(call -> add(of.apply(call.service()), call, replica, traffic));
         api.streaming().forEach(call -> add(of.apply(call.service()), call, streams));
-        return services.values().stream().map(ServerServiceDefinition.Builder::build).toList();
+        return services.values().stream()
+                .map(ServerServiceDefinition.Builder::build)
+                .toList();
     }
 
     private static <Q extends Message, A extends Message> void add(
-            ServerServiceDefinition.Builder service,
-            Rpc<Q, A> call,
-            Replica replica,
-            GrpcTraffic traffic) {
-        service.addMethod(
-                IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica, traffic));
+            ServerServiceDefinition.Builder service, Rpc<Q, A> call, Replica replica, GrpcTraffic traffic) {
+        service.addMethod(IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica, traffic));
     }
 
     private static <Q extends Message, A> void add(

@@ -14,8 +14,7 @@ import turtlelab.node.grpc.stream.StreamingRpc;
  * A gRPC handler for one {@link StreamingRpc}, with no thread of its own: requests arrive on the
  * connection's event loop, and any thread may send responses.
  */
-final class StreamHandler<Q extends Message, A>
-        implements ServerCallHandler<IncomingMessage<Q>, A> {
+final class StreamHandler<Q extends Message, A> implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final StreamingRpc<Q, A> rpc;
     private final OpenStreams open;
 
@@ -30,8 +29,7 @@ final class StreamHandler<Q extends Message, A>
     }
 
     @Override
-    public ServerCall.Listener<IncomingMessage<Q>> startCall(
-            ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
+    public ServerCall.Listener<IncomingMessage<Q>> startCall(ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
         var stream = rpc.open(new GrpcSink<>(call), headers);
         open.add(stream);
         call.request(1);
@@ -86,8 +84,7 @@ final class StreamHandler<Q extends Message, A>
         }
     }
 
-    private static final class CallListener<Q extends Message>
-            extends ServerCall.Listener<IncomingMessage<Q>> {
+    private static final class CallListener<Q extends Message> extends ServerCall.Listener<IncomingMessage<Q>> {
         private final StreamListener<Q> stream;
         private final Runnable unregister;
 

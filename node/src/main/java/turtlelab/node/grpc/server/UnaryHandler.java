@@ -18,8 +18,7 @@ import turtlelab.node.replica.Replica;
  * A gRPC handler for one {@link Rpc}, with no thread of its own: the request is handled on the
  * connection's event loop, and the thread that completes the future sends the response.
  */
-final class UnaryHandler<Q extends Message, A extends Message>
-        implements ServerCallHandler<IncomingMessage<Q>, A> {
+final class UnaryHandler<Q extends Message, A extends Message> implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final Rpc<Q, A> rpc;
     private final Replica replica;
     private final GrpcTraffic traffic;
@@ -31,8 +30,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
     }
 
     @Override
-    public ServerCall.Listener<IncomingMessage<Q>> startCall(
-            ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
+    public ServerCall.Listener<IncomingMessage<Q>> startCall(ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
         if ("true".equals(headers.get(RequireLeaderFilter.HEADER))
                 && !replica.status().hasLeader()) {
             call.close(EtcdError.NO_LEADER.status(), new Metadata());
@@ -47,7 +45,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
             return;
         }
         switch (rpcResult) {
-            case RpcResult.Ok<A>(var message, _) -> {
+            case RpcResult.Ok<A>(var message, var _) -> {
                 call.sendHeaders(new Metadata());
                 call.sendMessage(message);
                 call.close(Status.OK, new Metadata());

@@ -24,10 +24,9 @@ public final class CorruptionFilter {
 
     /** Applies this filter to a unary call. */
     public <Q, A> AuthenticatedCall<Q, A> wrapUnary(AuthenticatedCall<Q, A> call) {
-        return (request, auth) ->
-                gate.isPending()
-                        ? gate.settled().thenCompose(_ -> callUnlessCorrupt(call, request, auth))
-                        : callUnlessCorrupt(call, request, auth);
+        return (request, auth) -> gate.isPending()
+                ? gate.settled().thenCompose(_ -> callUnlessCorrupt(call, request, auth))
+                : callUnlessCorrupt(call, request, auth);
     }
 
     private <Q, A> CompletableFuture<RpcResult<A>> callUnlessCorrupt(
@@ -42,19 +41,15 @@ public final class CorruptionFilter {
         return (sink, headers) -> {
             var listener = new DeferredStreamListener<Q>(() -> streams.remove(sink));
             streams.add(sink);
-            Runnable opening =
-                    () -> {
-                        if (gate.isCorrupt()) {
-                            sink.fail(EtcdError.CORRUPT);
-                        } else {
-                            listener.begin(server.open(sink, headers));
-                        }
-                    };
+            Runnable opening = () -> {
+                if (gate.isCorrupt()) {
+                    sink.fail(EtcdError.CORRUPT);
+                } else {
+                    listener.begin(server.open(sink, headers));
+                }
+            };
             if (gate.isPending()) {
-                var _ =
-                        gate.settled()
-                                .thenRun(opening)
-                                .exceptionally(bug -> DeferredStreamListener.fail(sink, bug));
+                var _ = gate.settled().thenRun(opening).exceptionally(bug -> DeferredStreamListener.fail(sink, bug));
             } else {
                 opening.run();
             }

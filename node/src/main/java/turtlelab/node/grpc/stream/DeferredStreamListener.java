@@ -73,8 +73,7 @@ public final class DeferredStreamListener<Q> implements StreamListener<Q> {
 
     /** Fails a call whose delegate could not be opened. */
     public static @Nullable Void fail(ResponseSink<?> sink, Throwable bug) {
-        LoggerFactory.getLogger(DeferredStreamListener.class)
-                .error("a stream could not be opened", bug);
+        LoggerFactory.getLogger(DeferredStreamListener.class).error("a stream could not be opened", bug);
         sink.fail(EtcdError.INTERNAL);
         return null;
     }

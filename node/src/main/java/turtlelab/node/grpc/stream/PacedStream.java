@@ -56,8 +56,7 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
     /** Waits until the client is ready; throws if the call has ended or timed out. */
     protected final void awaitReady() throws ClosedChannelException {
         while (!closed && !sink.isReady()) {
-            if (!Uninterruptibles.tryAcquireUninterruptibly(
-                    woken, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!Uninterruptibles.tryAcquireUninterruptibly(woken, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 sink.fail(EtcdError.TIMED_OUT);
                 throw new ClosedChannelException();
             }

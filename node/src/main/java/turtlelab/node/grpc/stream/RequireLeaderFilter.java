@@ -16,8 +16,7 @@ import turtlelab.node.replica.Replica;
  */
 public final class RequireLeaderFilter {
     /** The header by which a client asks to fail instead of waiting for a leader. */
-    public static final Metadata.Key<String> HEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+    public static final Metadata.Key<String> HEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final int TICKS_UNTIL_REJECTION = 2;
     private static final int MAX_LEADERLESS_TICKS = 3;
@@ -54,8 +53,7 @@ public final class RequireLeaderFilter {
         }
     }
 
-    private <Q> StreamListener<Q> unregisterOnClose(
-            ResponseSink<?> sink, StreamListener<Q> server) {
+    private <Q> StreamListener<Q> unregisterOnClose(ResponseSink<?> sink, StreamListener<Q> server) {
         return new StreamListener<>() {
             @Override
             public void request(Q request) {

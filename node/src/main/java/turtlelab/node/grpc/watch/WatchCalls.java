@@ -47,7 +47,8 @@ public final class WatchCalls {
     /** etcd's Watch method, with pre-encoded responses. */
     public static MethodDescriptor<WatchRequest, WatchReply> method() {
         var original = WatchGrpc.getWatchMethod();
-        return original.toBuilder(original.getRequestMarshaller(), WatchReply.MARSHALLER).build();
+        return original.toBuilder(original.getRequestMarshaller(), WatchReply.MARSHALLER)
+                .build();
     }
 
     /** A client begins a stream. */
@@ -61,9 +62,7 @@ public final class WatchCalls {
         return guard.replica()
                 .state()
                 .authorizer()
-                .rejection(
-                        guard.authenticate(headers),
-                        RequiredPermission.reading(List.of(create.range())))
+                .rejection(guard.authenticate(headers), RequiredPermission.reading(List.of(create.range())))
                 .<WatchStreamRequest>map(WatchStreamRequest.Forbidden::new)
                 .orElse(create);
     }
@@ -92,8 +91,7 @@ public final class WatchCalls {
     }
 
     /** The listener of a watch stream. As in etcd, events continue after a half-close. */
-    private record Listener(
-            WatchStream stream, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
+    private record Listener(WatchStream stream, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
             implements StreamListener<WatchRequest> {
         @Override
         public void request(WatchRequest request) {
@@ -101,8 +99,8 @@ public final class WatchCalls {
                     switch (request.getRequestUnionCase()) {
                         case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
                         case CANCEL_REQUEST ->
-                                new WatchStreamRequest.Cancel(
-                                        request.getCancelRequest().getWatchId());
+                            new WatchStreamRequest.Cancel(
+                                    request.getCancelRequest().getWatchId());
                         case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
                         case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
                     });

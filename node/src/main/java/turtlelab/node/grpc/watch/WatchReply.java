@@ -22,18 +22,17 @@ import turtlelab.api.WatchResponse;
 @SuppressWarnings("ArrayRecordComponent") // Shared by thousands of watches, so never copied.
 public record WatchReply(byte[] shared, long watchId) {
     /** The marshaller that writes replies into gRPC frames. */
-    static final MethodDescriptor.Marshaller<WatchReply> MARSHALLER =
-            new MethodDescriptor.Marshaller<>() {
-                @Override
-                public InputStream stream(WatchReply reply) {
-                    return new ConcatStream(reply.shared, reply.idField());
-                }
+    static final MethodDescriptor.Marshaller<WatchReply> MARSHALLER = new MethodDescriptor.Marshaller<>() {
+        @Override
+        public InputStream stream(WatchReply reply) {
+            return new ConcatStream(reply.shared, reply.idField());
+        }
 
-                @Override
-                public WatchReply parse(InputStream stream) {
-                    throw new UnsupportedOperationException("replies are sent, never received");
-                }
-            };
+        @Override
+        public WatchReply parse(InputStream stream) {
+            throw new UnsupportedOperationException("replies are sent, never received");
+        }
+    };
 
     private static final byte[] EMPTY = {};
 
@@ -72,9 +71,7 @@ public record WatchReply(byte[] shared, long watchId) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof WatchReply(var bytes, var id)
-                && Arrays.equals(shared, bytes)
-                && watchId == id;
+        return other instanceof WatchReply(var bytes, var id) && Arrays.equals(shared, bytes) && watchId == id;
     }
 
     @Override

@@ -35,20 +35,17 @@ final class WatchWriter {
     /** One reply, or several where a large one is split. */
     List<WatchReply> write(WatchStreamResponse response) {
         return switch (response) {
-            case WatchStreamResponse.Events(var id, var batch, var fragment) ->
-                    events(id, batch, fragment);
+            case WatchStreamResponse.Events(var id, var batch, var fragment) -> events(id, batch, fragment);
             case WatchStreamResponse.Created(var id, var revision) ->
-                    one(at(revision).setWatchId(id).setCreated(true));
-            case WatchStreamResponse.Refused(var reason, var revision) ->
-                    refused(text(reason), revision);
-            case WatchStreamResponse.Forbidden(var why, var revision) ->
-                    refused(text(EtcdError.of(why)), revision);
+                one(at(revision).setWatchId(id).setCreated(true));
+            case WatchStreamResponse.Refused(var reason, var revision) -> refused(text(reason), revision);
+            case WatchStreamResponse.Forbidden(var why, var revision) -> refused(text(EtcdError.of(why)), revision);
             case WatchStreamResponse.Progress(var id, var revision) ->
-                    one(at(revision).setWatchId(id));
+                one(at(revision).setWatchId(id));
             case WatchStreamResponse.Canceled(var id, var revision) ->
-                    one(at(revision).setWatchId(id).setCanceled(true));
+                one(at(revision).setWatchId(id).setCanceled(true));
             case WatchStreamResponse.Compacted(var id, var revision) ->
-                    one(at(0).setWatchId(id).setCanceled(true).setCompactRevision(revision));
+                one(at(0).setWatchId(id).setCanceled(true).setCompactRevision(revision));
         };
     }
 
@@ -132,21 +129,16 @@ final class WatchWriter {
     }
 
     private static String text(EtcdError error) {
-        var code =
-                switch (error.code()) {
-                    case PERMISSION_DENIED -> "PermissionDenied";
-                    case UNAUTHENTICATED -> "Unauthenticated";
-                    default -> "InvalidArgument";
-                };
+        var code = switch (error.code()) {
+            case PERMISSION_DENIED -> "PermissionDenied";
+            case UNAUTHENTICATED -> "Unauthenticated";
+            default -> "InvalidArgument";
+        };
         return "rpc error: code = " + code + " desc = " + error.text();
     }
 
     private List<WatchReply> refused(String why, long revision) {
         return one(
-                at(revision)
-                        .setWatchId(-1)
-                        .setCreated(true)
-                        .setCanceled(true)
-                        .setCancelReason(why));
+                at(revision).setWatchId(-1).setCreated(true).setCanceled(true).setCancelReason(why));
     }
 }

@@ -17,15 +17,14 @@ final class GrpcHeaders {
 
     static Metadata of(Map<String, String> headers) {
         var metadata = new Metadata();
-        headers.forEach(
-                (name, value) -> {
-                    var lower = name.toLowerCase(Locale.ROOT);
-                    if (lower.equals("authorization")) {
-                        put(metadata, lower, value);
-                    } else if (lower.startsWith(PREFIX)) {
-                        put(metadata, lower.substring(PREFIX.length()), value);
-                    }
-                });
+        headers.forEach((name, value) -> {
+            var lower = name.toLowerCase(Locale.ROOT);
+            if (lower.equals("authorization")) {
+                put(metadata, lower, value);
+            } else if (lower.startsWith(PREFIX)) {
+                put(metadata, lower.substring(PREFIX.length()), value);
+            }
+        });
         return metadata;
     }
 

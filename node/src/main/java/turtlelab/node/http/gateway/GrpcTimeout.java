@@ -34,9 +34,7 @@ final class GrpcTimeout {
      * @param header null if absent
      */
     static OptionalLong nanos(@Nullable String header) throws BadJsonException {
-        return header == null || header.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(read(header));
+        return header == null || header.isEmpty() ? OptionalLong.empty() : OptionalLong.of(read(header));
     }
 
     private static long read(String text) throws BadJsonException {

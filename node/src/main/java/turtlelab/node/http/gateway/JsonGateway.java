@@ -45,8 +45,7 @@ public final class JsonGateway {
     private static final List<String> PREFIXES = List.of("/v3", "/v3beta", "/v3alpha");
 
     /** Lease calls that etcd also serves under their 3.1 paths. */
-    private static final Set<String> ALSO_BELOW_KV =
-            Set.of("/lease/revoke", "/lease/timetolive", "/lease/leases");
+    private static final Set<String> ALSO_BELOW_KV = Set.of("/lease/revoke", "/lease/timetolive", "/lease/leases");
 
     private final V3Api api;
     private final RequestLimits limits;
@@ -60,8 +59,7 @@ public final class JsonGateway {
      * @param timeout the response timeout; longer than the replica's own deadline
      * @param methods all HTTP methods
      */
-    public JsonGateway(
-            V3Api api, RequestLimits limits, Duration timeout, List<HandlerType> methods) {
+    public JsonGateway(V3Api api, RequestLimits limits, Duration timeout, List<HandlerType> methods) {
         this.api = api;
         this.limits = limits;
         this.timeout = timeout;
@@ -144,8 +142,7 @@ public final class JsonGateway {
         };
     }
 
-    private static <A extends Message> void respond(
-            JsonResponseWriter responses, RpcResult<A> rpcResult)
+    private static <A extends Message> void respond(JsonResponseWriter responses, RpcResult<A> rpcResult)
             throws IOException, InterruptedException {
         switch (rpcResult) {
             case RpcResult.Ok<A>(var message, var reservation) -> {
@@ -158,9 +155,7 @@ public final class JsonGateway {
                         parts.ifPresent(it -> it.forEach(whole::mergeFrom));
                         responses.write(JsonResponse.of(whole.build()));
                     } else {
-                        var full =
-                                ResponseLimitLog.note(
-                                        "a JSON response", EtcdError.ANSWER_TOO_LARGE);
+                        var full = ResponseLimitLog.note("a JSON response", EtcdError.ANSWER_TOO_LARGE);
                         fail(responses, full.code(), full.text());
                     }
                 }
@@ -206,8 +201,7 @@ public final class JsonGateway {
      * @param limit the client's timeout in nanoseconds, capped at the gateway's
      */
     private <Q extends Message, A extends Message> RpcResult<A> await(
-            Rpc<Q, A> call, Q message, Map<String, String> headers, OptionalLong limit)
-            throws InterruptedException {
+            Rpc<Q, A> call, Q message, Map<String, String> headers, OptionalLong limit) throws InterruptedException {
         long nanos = Math.min(limit.orElse(Long.MAX_VALUE), timeout.toNanos());
         if (nanos < GrpcTimeout.MIN_NANOS) {
             return RpcResult.failed(EtcdError.DEADLINE_EXCEEDED);
@@ -221,15 +215,13 @@ public final class JsonGateway {
         } catch (TimeoutException _) {
             stats.cancel();
             var _ = response.thenAccept(JsonGateway::drop);
-            return RpcResult.failed(
-                    nanos < timeout.toNanos() ? EtcdError.DEADLINE_EXCEEDED : EtcdError.TIMED_OUT);
+            return RpcResult.failed(nanos < timeout.toNanos() ? EtcdError.DEADLINE_EXCEEDED : EtcdError.TIMED_OUT);
         } catch (ExecutionException e) {
             throw new IllegalStateException("a call's future never fails", e);
         }
     }
 
-    private static <A extends Message> void respond(Context request, RpcResult<A> rpcResult)
-            throws IOException {
+    private static <A extends Message> void respond(Context request, RpcResult<A> rpcResult) throws IOException {
         switch (rpcResult) {
             case RpcResult.Ok<A>(var message, var reservation) -> {
                 try (reservation) {
@@ -240,16 +232,15 @@ public final class JsonGateway {
         }
     }
 
-    private static void writeResponse(
-            Context request, Message message, MemoryReservation reservation) throws IOException {
+    private static void writeResponse(Context request, Message message, MemoryReservation reservation)
+            throws IOException {
         if (!tryReserveForText(message, reservation)) {
             var full = ResponseLimitLog.note("a JSON response", EtcdError.ANSWER_TOO_LARGE);
             fail(request, full.code(), full.text());
             return;
         }
         var text = JsonResponse.of(message).getBytes(StandardCharsets.UTF_8);
-        request.header("Grpc-Metadata-Content-Type", "application/grpc")
-                .contentType("application/json");
+        request.header("Grpc-Metadata-Content-Type", "application/grpc").contentType("application/json");
         var parts = reservation.parts();
         if (parts.isPresent()) {
             JsonResponse.write(
@@ -268,17 +259,14 @@ public final class JsonGateway {
     }
 
     private static <A> void drop(RpcResult<A> late) {
-        if (late instanceof RpcResult.Ok<A>(_, var reservation)) {
+        if (late instanceof RpcResult.Ok<A>(var _, var reservation)) {
             reservation.close();
         }
     }
 
     private void tooLarge(Context request, int size) {
         var text = "grpc: received message larger than max (%d vs. %d)";
-        fail(
-                request,
-                Status.Code.RESOURCE_EXHAUSTED,
-                String.format(text, size, limits.maxMessageBytes()));
+        fail(request, Status.Code.RESOURCE_EXHAUSTED, String.format(text, size, limits.maxMessageBytes()));
     }
 
     private static void fail(Context request, Status.Code code, String text) {

@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 
 /** A parser for integers, optionally quoted, within the range of a Go type. */
 final class JsonNumber {
-    private static final Pattern NUMBER =
-            Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
     private JsonNumber() {}
 
@@ -33,19 +32,14 @@ final class JsonNumber {
         var digits = value.isTextual() ? unquoted(value.textValue(), typeName) : value.asText();
         if (!digits.matches("-?\\d{1,20}") || !fits(new BigInteger(digits), goType)) {
             throw new BadJsonException(
-                    "json: cannot unmarshal number "
-                            + digits
-                            + " into Go value of type "
-                            + typeName);
+                    "json: cannot unmarshal number " + digits + " into Go value of type " + typeName);
         }
         return new BigInteger(digits);
     }
 
     private static boolean fits(BigInteger number, String goType) {
         int bits = Integer.parseInt(goType.replaceAll("\\D", ""));
-        return goType.startsWith("u")
-                ? number.signum() >= 0 && number.bitLength() <= bits
-                : number.bitLength() < bits;
+        return goType.startsWith("u") ? number.signum() >= 0 && number.bitLength() <= bits : number.bitLength() < bits;
     }
 
     /** Go parses the quoted text as a JSON value. */
@@ -62,8 +56,7 @@ final class JsonNumber {
         }
         var number = NUMBER.matcher(text);
         if (!number.lookingAt()) {
-            throw new BadJsonException(
-                    "invalid character '" + text.charAt(0) + "' looking for beginning of value");
+            throw new BadJsonException("invalid character '" + text.charAt(0) + "' looking for beginning of value");
         }
         if (number.end() < text.length()) {
             var next = text.charAt(number.end());

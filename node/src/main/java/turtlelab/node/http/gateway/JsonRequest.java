@@ -26,8 +26,7 @@ final class JsonRequest {
     private JsonRequest() {}
 
     /** Reads a body into a message of the method's request type. */
-    static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method)
-            throws BadJsonException {
+    static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method) throws BadJsonException {
         try {
             return JsonTrees.parse(body, tree -> read(tree, method));
         } catch (JsonTrees.TooLargeException _) {
@@ -43,8 +42,7 @@ final class JsonRequest {
 
     /** Converts parsed JSON to a message of the method's request type. */
     @SuppressWarnings("unchecked") // A prototype builds messages of its own type.
-    static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method)
-            throws BadJsonException {
+    static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method) throws BadJsonException {
         var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
         var prototype = marshaller.getMessagePrototype();
         if (prototype == null) {
@@ -75,11 +73,8 @@ final class JsonRequest {
     }
 
     /** Whether the field is also present under its camel case name, which wins. */
-    private static boolean isOverridden(
-            @Nullable FieldDescriptor field, String name, JsonNode object) {
-        return field != null
-                && !name.equals(field.getJsonName())
-                && object.has(field.getJsonName());
+    private static boolean isOverridden(@Nullable FieldDescriptor field, String name, JsonNode object) {
+        return field != null && !name.equals(field.getJsonName()) && object.has(field.getJsonName());
     }
 
     private static @Nullable FieldDescriptor field(Descriptor type, String name) {
@@ -93,8 +88,7 @@ final class JsonRequest {
                 .orElse(null);
     }
 
-    private static void set(Message.Builder into, FieldDescriptor field, JsonNode value)
-            throws BadJsonException {
+    private static void set(Message.Builder into, FieldDescriptor field, JsonNode value) throws BadJsonException {
         if (!field.isRepeated()) {
             into.setField(field, value(into, field, value));
             return;
@@ -106,8 +100,7 @@ final class JsonRequest {
         }
         for (var element : value) {
             var isNull = element.isNull();
-            into.addRepeatedField(
-                    field, isNull ? zeroValue(into, field) : value(into, field, element));
+            into.addRepeatedField(field, isNull ? zeroValue(into, field) : value(into, field, element));
         }
     }
 
@@ -120,8 +113,7 @@ final class JsonRequest {
         };
     }
 
-    private static Object value(Message.Builder parent, FieldDescriptor field, JsonNode value)
-            throws BadJsonException {
+    private static Object value(Message.Builder parent, FieldDescriptor field, JsonNode value) throws BadJsonException {
         return switch (field.getJavaType()) {
             case MESSAGE -> {
                 var nested = parent.newBuilderForField(field);
@@ -148,8 +140,7 @@ final class JsonRequest {
         };
     }
 
-    private static EnumValueDescriptor enumValue(FieldDescriptor field, JsonNode value)
-            throws BadJsonException {
+    private static EnumValueDescriptor enumValue(FieldDescriptor field, JsonNode value) throws BadJsonException {
         var type = field.getEnumType();
         if (value.isNumber()) {
             int number = JsonNumber.read(value, "int32", goName(field)).intValue();
@@ -172,15 +163,13 @@ final class JsonRequest {
     }
 
     static BadJsonException mismatch(JsonNode value, String goType) {
-        var kind =
-                switch (value.getNodeType()) {
-                    case ARRAY -> "array";
-                    case OBJECT, POJO -> "object";
-                    case BOOLEAN -> "bool";
-                    case NUMBER -> "number";
-                    case STRING, BINARY, MISSING, NULL -> "string";
-                };
-        return new BadJsonException(
-                "json: cannot unmarshal " + kind + " into Go value of type " + goType);
+        var kind = switch (value.getNodeType()) {
+            case ARRAY -> "array";
+            case OBJECT, POJO -> "object";
+            case BOOLEAN -> "bool";
+            case NUMBER -> "number";
+            case STRING, BINARY, MISSING, NULL -> "string";
+        };
+        return new BadJsonException("json: cannot unmarshal " + kind + " into Go value of type " + goType);
     }
 }

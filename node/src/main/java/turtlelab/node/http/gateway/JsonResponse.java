@@ -33,11 +33,11 @@ final class JsonResponse {
     }
 
     /** Writes the response of a large range, one key at a time. */
-    static void write(RangeResponse summary, RangeParts parts, OutputStream out)
-            throws IOException {
-        var around =
-                of(summary.toBuilder().addKvs(KeyValue.getDefaultInstance()).build())
-                        .split("\\{}", 2);
+    static void write(RangeResponse summary, RangeParts parts, OutputStream out) throws IOException {
+        var around = of(summary.toBuilder()
+                        .addKvs(KeyValue.getDefaultInstance())
+                        .build())
+                .split("\\{}", 2);
         out.write(around[0].getBytes(UTF_8));
         var separator = "";
         for (var part : parts) {

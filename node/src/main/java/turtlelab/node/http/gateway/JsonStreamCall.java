@@ -62,17 +62,13 @@ final class JsonStreamCall<Q extends Message, A> {
     }
 
     private void runCall(
-            InputStream body,
-            Map<String, String> headers,
-            JsonResponseWriter responses,
-            OptionalLong limit)
+            InputStream body, Map<String, String> headers, JsonResponseWriter responses, OptionalLong limit)
             throws IOException, InterruptedException {
         var requests = new RequestStream<Q>(body, rpc.method());
         try {
             var first = isUnary && isOneBody ? Optional.of(requests.only()) : requests.next();
-            var queue =
-                    new ResponseQueue<A>(
-                            response -> rpc.toMessage().apply(response).getSerializedSize());
+            var queue = new ResponseQueue<A>(
+                    response -> rpc.toMessage().apply(response).getSerializedSize());
             var opened = rpc.open(queue, GrpcHeaders.of(headers));
             var call = new SynchronizedListener<>(opened);
             var end = endAfter(limit, opened);
@@ -94,13 +90,10 @@ final class JsonStreamCall<Q extends Message, A> {
         var end = new CompletableFuture<Void>();
         if (limit.isPresent()) {
             long nanos = Math.max(limit.getAsLong(), 1);
-            var _ =
-                    end.orTimeout(nanos, TimeUnit.NANOSECONDS)
-                            .exceptionally(
-                                    _ -> {
-                                        call.unreadable(EtcdError.DEADLINE_EXCEEDED);
-                                        return null;
-                                    });
+            var _ = end.orTimeout(nanos, TimeUnit.NANOSECONDS).exceptionally(_ -> {
+                call.unreadable(EtcdError.DEADLINE_EXCEEDED);
+                return null;
+            });
         }
         return end;
     }
@@ -128,31 +121,23 @@ final class JsonStreamCall<Q extends Message, A> {
         return switch (context.queue.take(POLL_INTERVAL)) {
             case ResponseQueue.Next.Response<A>(var response) -> {
                 var message = rpc.toMessage().apply(response);
-                context.responses.write(
-                        isUnary ? JsonResponse.of(message) : JsonResponse.line(message));
+                context.responses.write(isUnary ? JsonResponse.of(message) : JsonResponse.line(message));
                 yield true;
             }
             case ResponseQueue.Next.Failure<A>(var error) -> {
                 context.responses.fail(
                         JsonResponse.httpStatus(error.code()),
-                        isUnary
-                                ? JsonResponse.error(error.code(), error.text())
-                                : JsonResponse.lastLine(error));
+                        isUnary ? JsonResponse.error(error.code(), error.text()) : JsonResponse.lastLine(error));
                 yield false;
             }
             case ResponseQueue.Next.End<A>() -> false;
-            case ResponseQueue.Next.Idle<A>() ->
-                    !context.responses.isDisconnected(context.reader.isDone());
+            case ResponseQueue.Next.Idle<A>() -> !context.responses.isDisconnected(context.reader.isDone());
         };
     }
 
     /** As in etcd, a malformed request of a client stream has the status UNKNOWN. */
-    private void reject(JsonResponseWriter responses, String text)
-            throws IOException, InterruptedException {
-        var code =
-                rpc.method().getType().clientSendsOneMessage()
-                        ? Status.Code.INVALID_ARGUMENT
-                        : Status.Code.UNKNOWN;
+    private void reject(JsonResponseWriter responses, String text) throws IOException, InterruptedException {
+        var code = rpc.method().getType().clientSendsOneMessage() ? Status.Code.INVALID_ARGUMENT : Status.Code.UNKNOWN;
         responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
     }
 }

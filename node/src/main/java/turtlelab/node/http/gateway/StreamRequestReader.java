@@ -33,19 +33,15 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
 
     /** Continues after the first request, or half-closes the call if there was none. */
     void start(boolean hadFirst) {
-        thread =
-                Thread.ofVirtual()
-                        .name("stream-body")
-                        .start(
-                                () -> {
-                                    if (hadFirst) {
-                                        readAll();
-                                    }
-                                    done = true;
-                                    if (!closed) {
-                                        call.halfClosed();
-                                    }
-                                });
+        thread = Thread.ofVirtual().name("stream-body").start(() -> {
+            if (hadFirst) {
+                readAll();
+            }
+            done = true;
+            if (!closed) {
+                call.halfClosed();
+            }
+        });
     }
 
     /** Whether the thread has stopped reading from the connection. */

@@ -25,18 +25,14 @@ final class StreamRoute<Q extends Message, A> {
         var connection = ClientConnection.of(http.req());
         try {
             connection.disableIdleTimeout();
-            call.serve(
-                    http.req().getInputStream(),
-                    http.headerMap(),
-                    new ChunkWriter(http, connection));
+            call.serve(http.req().getInputStream(), http.headerMap(), new ChunkWriter(http, connection));
         } finally {
             connection.restoreIdleTimeout();
         }
     }
 
     /** A writer that sends responses as chunks of one body. */
-    private record ChunkWriter(Context http, ClientConnection connection)
-            implements JsonResponseWriter {
+    private record ChunkWriter(Context http, ClientConnection connection) implements JsonResponseWriter {
 
         ChunkWriter {
             http.contentType("application/json");

@@ -14,10 +14,7 @@ final class StrictBase64 {
     private StrictBase64() {}
 
     static ByteString decode(String text) throws BadJsonException {
-        var clean =
-                text.indexOf('\n') < 0 && text.indexOf('\r') < 0
-                        ? text
-                        : text.replaceAll("[\r\n]", "");
+        var clean = text.indexOf('\n') < 0 && text.indexOf('\r') < 0 ? text : text.replaceAll("[\r\n]", "");
         try {
             if (clean.length() % GROUP == 0) {
                 return UnsafeByteOperations.unsafeWrap(Base64.getDecoder().decode(clean));
@@ -55,10 +52,6 @@ final class StrictBase64 {
     }
 
     private static boolean isInAlphabet(char c) {
-        return (c >= 'A' && c <= 'Z')
-                || (c >= 'a' && c <= 'z')
-                || (c >= '0' && c <= '9')
-                || c == '+'
-                || c == '/';
+        return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '+' || c == '/';
     }
 }

@@ -44,31 +44,21 @@ public final class HealthEndpoint {
 
     /** Handles {@code GET /health}. */
     public void serve(Context request) {
-        var reason =
-                reason(
-                                request.queryParams("exclude"),
-                                "true".equals(request.queryParam("serializable")))
-                        .join();
+        var reason = reason(request.queryParams("exclude"), "true".equals(request.queryParam("serializable")))
+                .join();
         if (reason.isEmpty()) {
             successes.increment();
             request.contentType(GoHttpErrors.TYPE).result("{\"health\":\"true\"}");
         } else {
             failures.increment();
-            GoHttpErrors.error(
-                    request, 503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
+            GoHttpErrors.error(request, 503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
         }
     }
 
     /** Registers the counters of successful and failed checks. */
     public void addTo(MetricsEndpoint metrics) {
-        metrics.counter(
-                "etcd_server_health_success",
-                "The total number of successful health checks",
-                successes::sum);
-        metrics.counter(
-                "etcd_server_health_failures",
-                "The total number of failed health checks",
-                failures::sum);
+        metrics.counter("etcd_server_health_success", "The total number of successful health checks", successes::sum);
+        metrics.counter("etcd_server_health_failures", "The total number of failed health checks", failures::sum);
     }
 
     /** Why this member is unhealthy; empty if it is healthy. Completes within the timeout. */
@@ -99,10 +89,7 @@ public final class HealthEndpoint {
         }
         return replica.readIndex()
                 .thenApply(point -> point.confirmed() ? "" : reason(point))
-                .completeOnTimeout(
-                        "RANGE ERROR:context deadline exceeded",
-                        timeout.toMillis(),
-                        TimeUnit.MILLISECONDS);
+                .completeOnTimeout("RANGE ERROR:context deadline exceeded", timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Whether the cluster lists this member as started, as membership changes require. */
@@ -113,11 +100,7 @@ public final class HealthEndpoint {
 
     private static String reason(Outcome.ReadIndex point) {
         return point.refusal()
-                .map(
-                        refusal ->
-                                refusal == RaftRefusal.NO_LEADER
-                                        ? "RAFT NO LEADER"
-                                        : refusal.name())
+                .map(refusal -> refusal == RaftRefusal.NO_LEADER ? "RAFT NO LEADER" : refusal.name())
                 .orElse("RANGE ERROR:etcdserver: request timed out");
     }
 }

@@ -47,8 +47,7 @@ public final class MemberMetrics {
     private void identity(ServerInfo info) {
         metrics.info(
                 "etcd_server_id",
-                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current"
-                        + " ID.",
+                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current" + " ID.",
                 "server_id",
                 replica.self()::hex);
         metrics.info(
@@ -58,8 +57,7 @@ public final class MemberMetrics {
                 info::version);
         metrics.info(
                 "etcd_cluster_version",
-                "Which version is running. 1 for 'cluster_version' label with current cluster"
-                        + " version",
+                "Which version is running. 1 for 'cluster_version' label with current cluster" + " version",
                 "cluster_version",
                 () -> majorAndMinor(info.clusterVersion(replica.state().clusterVersion())));
     }
@@ -87,8 +85,6 @@ public final class MemberMetrics {
                 "The number of renewed leases seen by the leader.",
                 lessor::renewed);
         metrics.counter(
-                "etcd_debugging_server_lease_expired_total",
-                "The total number of expired leases.",
-                lessor::expired);
+                "etcd_debugging_server_lease_expired_total", "The total number of expired leases.", lessor::expired);
     }
 }

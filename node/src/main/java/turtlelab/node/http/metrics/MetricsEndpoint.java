@@ -20,14 +20,13 @@ import turtlelab.node.base.DurationHistogram;
 
 /** The {@code /metrics} endpoint: metrics with etcd's names and help texts, read at scrape time. */
 public final class MetricsEndpoint {
-    private static final PrometheusTextFormatWriter WRITER =
-            PrometheusTextFormatWriter.builder().setIncludeCreatedTimestamps(false).build();
+    private static final PrometheusTextFormatWriter WRITER = PrometheusTextFormatWriter.builder()
+            .setIncludeCreatedTimestamps(false)
+            .build();
 
     /** Counters whose etcd names lack the {@code _total} suffix that the library adds. */
-    private static final Pattern UNSUFFIXED =
-            Pattern.compile(
-                    "\\b(etcd_server_(?:health_success|health_failures|learner_promote_successes))"
-                            + "_total\\b");
+    private static final Pattern UNSUFFIXED = Pattern.compile(
+            "\\b(etcd_server_(?:health_success|health_failures|learner_promote_successes))" + "_total\\b");
 
     private final PrometheusRegistry registry;
 
@@ -51,11 +50,7 @@ public final class MetricsEndpoint {
     }
 
     /** Registers a counter with labels. */
-    public void counters(
-            String name,
-            String help,
-            Consumer<CounterWithCallback.Callback> values,
-            String... labels) {
+    public void counters(String name, String help, Consumer<CounterWithCallback.Callback> values, String... labels) {
         CounterWithCallback.builder()
                 .name(name)
                 .help(help)
@@ -81,31 +76,27 @@ public final class MetricsEndpoint {
 
     /** Registers a histogram that is replaced together with the state. */
     public void histogram(String name, String help, Supplier<DurationHistogram> counted) {
-        registry.register(
-                new Collector() {
-                    @Override
-                    public HistogramSnapshot collect() {
-                        var histogram = counted.get();
-                        var buckets =
-                                ClassicHistogramBuckets.of(histogram.bounds(), histogram.counts());
-                        return HistogramSnapshot.builder()
-                                .name(name)
-                                .help(help)
-                                .dataPoint(
-                                        HistogramSnapshot.HistogramDataPointSnapshot.builder()
-                                                .classicHistogramBuckets(buckets)
-                                                .sum(histogram.seconds())
-                                                .build())
-                                .build();
-                    }
-                });
+        registry.register(new Collector() {
+            @Override
+            public HistogramSnapshot collect() {
+                var histogram = counted.get();
+                var buckets = ClassicHistogramBuckets.of(histogram.bounds(), histogram.counts());
+                return HistogramSnapshot.builder()
+                        .name(name)
+                        .help(help)
+                        .dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                                .classicHistogramBuckets(buckets)
+                                .sum(histogram.seconds())
+                                .build())
+                        .build();
+            }
+        });
     }
 
     /** Renders the named metrics in the Prometheus text format; all if the list is empty. */
     public String scrape(List<String> names) throws IOException {
         var page = new ByteArrayOutputStream();
-        Predicate<String> isWanted =
-                it -> names.isEmpty() || names.contains(it) || names.contains(it + "_total");
+        Predicate<String> isWanted = it -> names.isEmpty() || names.contains(it) || names.contains(it + "_total");
         WRITER.write(page, registry.scrape(isWanted));
         return GoNumbers.reformat(
                 UNSUFFIXED.matcher(page.toString(StandardCharsets.UTF_8)).replaceAll("$1"));

@@ -14,8 +14,7 @@ final class ProcessStats {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final double NANOS = 1e9;
     private static final Path LIMITS = Path.of("/proc/self/limits");
-    private static final Pattern ADDRESS_SPACE =
-            Pattern.compile("Max address space\\s+(\\d+)\\s.*");
+    private static final Pattern ADDRESS_SPACE = Pattern.compile("Max address space\\s+(\\d+)\\s.*");
     private static final double NO_LIMIT = 0x1p64;
     private static final int KIBI = 1024;
 

@@ -21,25 +21,21 @@ public final class RpcMetrics {
 
     public RpcMetrics(MetricsEndpoint metrics, V3Api api) {
         this.metrics = metrics;
-        this.calls =
-                Stream.concat(
-                                api.unary().stream()
-                                        .map(call -> new Call(call.method(), call.counter())),
-                                api.streaming().stream()
-                                        .map(call -> new Call(call.method(), call.counter())))
-                        .toList();
+        this.calls = Stream.concat(
+                        api.unary().stream().map(call -> new Call(call.method(), call.counter())),
+                        api.streaming().stream().map(call -> new Call(call.method(), call.counter())))
+                .toList();
     }
 
     /** A unary or streaming method and its counters. */
     private record Call(MethodDescriptor<?, ?> method, CallCounter counter) {
         String[] labels(String... more) {
-            var type =
-                    switch (method.getType()) {
-                        case UNARY, UNKNOWN -> "unary";
-                        case CLIENT_STREAMING -> "client_stream";
-                        case SERVER_STREAMING -> "server_stream";
-                        case BIDI_STREAMING -> "bidi_stream";
-                    };
+            var type = switch (method.getType()) {
+                case UNARY, UNKNOWN -> "unary";
+                case CLIENT_STREAMING -> "client_stream";
+                case SERVER_STREAMING -> "server_stream";
+                case BIDI_STREAMING -> "bidi_stream";
+            };
             var service = String.valueOf(method.getServiceName());
             var name = String.valueOf(method.getBareMethodName());
             return Stream.concat(Stream.of(type, service, name), Stream.of(more))
@@ -49,10 +45,7 @@ public final class RpcMetrics {
 
     /** Registers the metrics. */
     public void register() {
-        perMethod(
-                "grpc_server_started_total",
-                "Total number of RPCs started on the server.",
-                CallCounter::started);
+        perMethod("grpc_server_started_total", "Total number of RPCs started on the server.", CallCounter::started);
         perMethod(
                 "grpc_server_msg_received_total",
                 "Total number of RPC stream messages received on the server.",
@@ -73,33 +66,23 @@ public final class RpcMetrics {
 
     /** Starts measuring the latency of unary calls. */
     public void registerLatencies(PrometheusRegistry registry) {
-        var latencies =
-                Histogram.builder()
-                        .name("grpc_server_handling_seconds")
-                        .help("Latency of unary RPCs.")
-                        .labelNames(LABELS)
-                        .classicOnly()
-                        .register(registry);
+        var latencies = Histogram.builder()
+                .name("grpc_server_handling_seconds")
+                .help("Latency of unary RPCs.")
+                .labelNames(LABELS)
+                .classicOnly()
+                .register(registry);
         calls.stream()
                 .filter(it -> it.method.getType() == MethodDescriptor.MethodType.UNARY)
-                .forEach(
-                        it ->
-                                it.counter.timeWith(
-                                        () ->
-                                                latencies.labelValues(it.labels()).startTimer()
-                                                        ::close));
+                .forEach(it -> it.counter.timeWith(
+                        () -> latencies.labelValues(it.labels()).startTimer()::close));
     }
 
     private void perMethod(String name, String help, ToLongFunction<CallCounter> count) {
         metrics.counters(
                 name,
                 help,
-                values ->
-                        calls.forEach(
-                                call ->
-                                        values.call(
-                                                (double) count.applyAsLong(call.counter),
-                                                call.labels())),
+                values -> calls.forEach(call -> values.call((double) count.applyAsLong(call.counter), call.labels())),
                 LABELS);
     }
 

@@ -57,13 +57,11 @@ final class DiscoveryTokenRoute {
         var token = tokens.get();
         var content = V2Command.Content.file(String.valueOf(members));
         var create = new V2Command.Create(REGISTRY + token + "/_config/size", content);
-        var outcome =
-                ReplicaFutures.<Outcome>awaitOr(
-                        replica.execute(new Command.V2(create)),
-                        () -> new Outcome.Unknown(Reason.TIMED_OUT));
+        var outcome = ReplicaFutures.<Outcome>awaitOr(
+                replica.execute(new Command.V2(create)), () -> new Outcome.Unknown(Reason.TIMED_OUT));
         switch (outcome) {
-            case Outcome.Applied(ApplyResult.V2(V2Result.Event _), _, _) ->
-                    respond(request, 200, url(request) + token);
+            case Outcome.Applied(ApplyResult.V2(V2Result.Event _), var _, var _) ->
+                respond(request, 200, url(request) + token);
             case Outcome.Applied _ -> respond(request, 400, "Unable to generate token\n");
             case Outcome.NotApplied(var reason) -> failed(request, RaftFailures.text(reason));
             case Outcome.Unknown(var reason) -> failed(request, RaftFailures.text(reason));

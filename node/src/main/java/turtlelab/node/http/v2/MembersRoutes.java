@@ -31,8 +31,7 @@ final class MembersRoutes {
     private static final int MAX_BODY = 1 << 20;
     private static final String NOT_ENOUGH_STARTED =
             "etcdserver: re-configuration failed due to not enough started members";
-    private static final Response TIMED_OUT =
-            new Response.Failed(new Change.Unknown(Reason.TIMED_OUT));
+    private static final Response TIMED_OUT = new Response.Failed(new Change.Unknown(Reason.TIMED_OUT));
 
     private final Replica replica;
     private final MemberService members;
@@ -83,13 +82,9 @@ final class MembersRoutes {
             refuse(ctx, TIMED_OUT, "");
             return false;
         }
-        var refusal =
-                replica.state()
-                        .authorizer()
-                        .rejection(AuthInfo.ANONYMOUS, RequiredPermission.Level.ROOT);
+        var refusal = replica.state().authorizer().rejection(AuthInfo.ANONYMOUS, RequiredPermission.Level.ROOT);
         if (refusal.isPresent()) {
-            V2Replies.message(
-                    ctx, 500, "etcdserver: user name is empty: change members by v3, as root");
+            V2Replies.message(ctx, 500, "etcdserver: user name is empty: change members by v3, as root");
         }
         return refusal.isEmpty();
     }
@@ -119,7 +114,7 @@ final class MembersRoutes {
                 case PeerUrlsBody.Malformed(var why) -> V2Replies.message(ctx, 400, why);
                 case PeerUrlsBody.Urls(var urls) -> {
                     var result = ReplicaFutures.awaitOr(members.add(urls, false), () -> TIMED_OUT);
-                    if (result instanceof Response.Changed(var member, _)) {
+                    if (result instanceof Response.Changed(var member, var _)) {
                         V2Replies.json(ctx, 201, MemberJson.of(member) + "\n");
                     } else {
                         refuse(ctx, result, "");
@@ -137,11 +132,10 @@ final class MembersRoutes {
             switch (body(ctx)) {
                 case PeerUrlsBody.Malformed(var why) -> V2Replies.message(ctx, 400, why);
                 case PeerUrlsBody.Urls(var urls) ->
-                        respond(
-                                ctx,
-                                ReplicaFutures.awaitOr(
-                                        members.update(id.get(), urls), () -> TIMED_OUT),
-                                id.get().hex());
+                    respond(
+                            ctx,
+                            ReplicaFutures.awaitOr(members.update(id.get(), urls), () -> TIMED_OUT),
+                            id.get().hex());
             }
         }
     }
@@ -169,11 +163,9 @@ final class MembersRoutes {
     private static void refuse(Context ctx, Response result, String name) {
         switch (result) {
             case Response.Changed _ -> throw new IllegalArgumentException("not a refusal");
-            case Response.AlreadyRemoved _ ->
-                    V2Replies.message(ctx, 410, "Member permanently removed: " + name);
+            case Response.AlreadyRemoved _ -> V2Replies.message(ctx, 410, "Member permanently removed: " + name);
             case Response.Failed(var outcome) -> V2Replies.message(ctx, 500, text(outcome));
-            case Response.Refused(var rejection, var detail) ->
-                    refuse(ctx, rejection, detail, name);
+            case Response.Refused(var rejection, var detail) -> refuse(ctx, rejection, detail, name);
         }
     }
 
@@ -187,9 +179,7 @@ final class MembersRoutes {
             case NOT_ENOUGH_STARTED_MEMBERS -> V2Replies.message(ctx, 500, NOT_ENOUGH_STARTED);
             case UNHEALTHY_CLUSTER -> V2Replies.message(ctx, 500, "etcdserver: unhealthy cluster");
             case NOT_LEADER -> V2Replies.message(ctx, 500, "etcdserver: not leader");
-            default ->
-                    V2Replies.message(
-                            ctx, 500, rejection + (detail.isEmpty() ? "" : ": " + detail));
+            default -> V2Replies.message(ctx, 500, rejection + (detail.isEmpty() ? "" : ": " + detail));
         }
     }
 

@@ -33,8 +33,7 @@ sealed interface PeerUrlsBody {
             return new Malformed("unexpected end of JSON input");
         }
         if (!root.isObject()) {
-            return mismatch(
-                    root, "value of type struct { PeerURLs []string \"json:\\\"peerURLs\\\"\" }");
+            return mismatch(root, "value of type struct { PeerURLs []string \"json:\\\"peerURLs\\\"\" }");
         }
         var urls = new ArrayList<String>();
         for (var field : root.properties()) {
@@ -54,14 +53,13 @@ sealed interface PeerUrlsBody {
     }
 
     private static Malformed mismatch(JsonNode node, String wanted) {
-        var kind =
-                switch (node.getNodeType()) {
-                    case ARRAY -> "array";
-                    case BOOLEAN -> "bool";
-                    case NUMBER -> "number";
-                    case STRING -> "string";
-                    case BINARY, MISSING, NULL, OBJECT, POJO -> "object";
-                };
+        var kind = switch (node.getNodeType()) {
+            case ARRAY -> "array";
+            case BOOLEAN -> "bool";
+            case NUMBER -> "number";
+            case STRING -> "string";
+            case BINARY, MISSING, NULL, OBJECT, POJO -> "object";
+        };
         return new Malformed("json: cannot unmarshal " + kind + " into Go " + wanted);
     }
 }

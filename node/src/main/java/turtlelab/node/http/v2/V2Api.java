@@ -38,8 +38,7 @@ public final class V2Api implements RouteModule, AutoCloseable {
     private final RequestCounts requests;
 
     /** The dependencies other than the replica. */
-    public record Dependencies(
-            TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic) {}
+    public record Dependencies(TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic) {}
 
     public V2Api(Replica replica, MemberService members, Dependencies dependencies) {
         var time = dependencies.time();
@@ -55,12 +54,8 @@ public final class V2Api implements RouteModule, AutoCloseable {
         this.members = new MembersRoutes(replica, members, guard);
         this.machines = new MachinesRoutes(replica.self(), members);
         this.discovery = new DiscoveryTokenRoute(replica, RandomTokens.secure());
-        this.stats =
-                new StatsRoutes(
-                        replica,
-                        time,
-                        dependencies.traffic(),
-                        new StatsRoutes.Counts(reads, watchService.hub()));
+        this.stats = new StatsRoutes(
+                replica, time, dependencies.traffic(), new StatsRoutes.Counts(reads, watchService.hub()));
     }
 
     /** Registers the store metrics. Call once. */

@@ -46,16 +46,11 @@ final class KeyChangeNotifier implements AutoCloseable {
     Subscription subscribe(List<Bytes> keys, LockWaiter waiter) {
         var subscription = new Subscription(List.copyOf(keys), waiter);
         for (var key : subscription.keys) {
-            byKey.compute(
-                    key,
-                    (_, existing) -> {
-                        var subscriptions =
-                                existing == null
-                                        ? ConcurrentHashMap.<Subscription>newKeySet()
-                                        : existing;
-                        subscriptions.add(subscription);
-                        return subscriptions;
-                    });
+            byKey.compute(key, (_, existing) -> {
+                var subscriptions = existing == null ? ConcurrentHashMap.<Subscription>newKeySet() : existing;
+                subscriptions.add(subscription);
+                return subscriptions;
+            });
         }
         return subscription;
     }
@@ -82,10 +77,7 @@ final class KeyChangeNotifier implements AutoCloseable {
                 follow();
             }
         } catch (RuntimeException bug) {
-            LOG.error(
-                    "lock and election notifications stopped after an internal error; restart this"
-                            + " member",
-                    bug);
+            LOG.error("lock and election notifications stopped after an internal error; restart this" + " member", bug);
             throw bug;
         }
     }
@@ -149,9 +141,7 @@ final class KeyChangeNotifier implements AutoCloseable {
                 byKey.computeIfPresent(
                         key,
                         (_, subscriptions) ->
-                                subscriptions.remove(this) && subscriptions.isEmpty()
-                                        ? null
-                                        : subscriptions);
+                                subscriptions.remove(this) && subscriptions.isEmpty() ? null : subscriptions);
             }
         }
     }

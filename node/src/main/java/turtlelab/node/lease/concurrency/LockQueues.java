@@ -54,8 +54,7 @@ public final class LockQueues implements AutoCloseable {
     }
 
     public static LockQueues start(Replica replica, Lessor lessor) {
-        return new LockQueues(
-                replica, lessor, KeyChangeNotifier.start(replica), AuthInfo.ANONYMOUS);
+        return new LockQueues(replica, lessor, KeyChangeNotifier.start(replica), AuthInfo.ANONYMOUS);
     }
 
     /** A view of the same queues that writes as the given user. */
@@ -79,7 +78,7 @@ public final class LockQueues implements AutoCloseable {
             return enqueue(name, new LeaseRef(lease, false), value);
         }
         var grant = lessor.grant(0, OWN_TTL_SECONDS, auth).join();
-        return grant.outcome() instanceof Outcome.Applied(ApplyResult.Done _, _, _)
+        return grant.outcome() instanceof Outcome.Applied(ApplyResult.Done _, var _, var _)
                 ? enqueue(name, new LeaseRef(grant.id(), true), value)
                 : new EnqueueResult.Failed(grant.outcome());
     }
@@ -91,17 +90,17 @@ public final class LockQueues implements AutoCloseable {
         var key = join(prefix, hex(ref.lease));
         var put = new Operation.Put(key, value, ref.lease, false, false, false);
         var get = new Operation.Range(KeyRange.single(key), RangeOptions.ALL);
-        var outcome =
-                write(new Operation.Txn(isCreatedAt(key, 0), List.of(put), List.of(get))).join();
+        var outcome = write(new Operation.Txn(isCreatedAt(key, 0), List.of(put), List.of(get)))
+                .join();
         return switch (done(outcome)) {
             case KvResult.TxnDone(var isNew, var results, var revision) -> {
                 var existing = isNew ? null : (KvResult.Ranged) results.getFirst();
-                var created =
-                        existing == null
-                                ? revision
-                                : existing.keyValues().getFirst().createRevision();
+                var created = existing == null
+                        ? revision
+                        : existing.keyValues().getFirst().createRevision();
                 var lockKey = new LockKey(prefix, key, created, ref.lease, ref.isOwn);
-                yield existing == null || existing.keyValues().getFirst().value().equals(value)
+                yield existing == null
+                                || existing.keyValues().getFirst().value().equals(value)
                         ? new EnqueueResult.Queued(lockKey, revision)
                         : withValue(new EnqueueResult.Queued(lockKey, revision), value);
             }
@@ -111,7 +110,7 @@ public final class LockQueues implements AutoCloseable {
 
     private EnqueueResult withValue(EnqueueResult.Queued entry, Bytes value) {
         var outcome = set(entry.lockKey(), value).join();
-        return done(outcome) instanceof KvResult.TxnDone(var exists, _, _) && exists
+        return done(outcome) instanceof KvResult.TxnDone(var exists, var _, var _) && exists
                 ? entry
                 : new EnqueueResult.Failed(outcome);
     }
@@ -119,8 +118,7 @@ public final class LockQueues implements AutoCloseable {
     /** Updates the value of a key. The transaction fails if the key was lost. */
     public CompletableFuture<Outcome> set(LockKey lockKey, Bytes value) {
         var keepsLease = lockKey.lease() == 0;
-        var put =
-                new Operation.Put(lockKey.key(), value, lockKey.lease(), false, false, keepsLease);
+        var put = new Operation.Put(lockKey.key(), value, lockKey.lease(), false, false, keepsLease);
         return write(new Operation.Txn(isSameKey(lockKey), List.of(put), List.of()));
     }
 
@@ -128,9 +126,7 @@ public final class LockQueues implements AutoCloseable {
     public CompletableFuture<Outcome> leave(LockKey lockKey) {
         var delete = new Operation.Delete(KeyRange.single(lockKey.key()), false);
         var left = write(new Operation.Txn(isSameKey(lockKey), List.of(delete), List.of()));
-        return lockKey.ownLease()
-                ? left.thenCompose(_ -> lessor.revoke(lockKey.lease(), auth))
-                : left;
+        return lockKey.ownLease() ? left.thenCompose(_ -> lessor.revoke(lockKey.lease(), auth)) : left;
     }
 
     /**
@@ -139,8 +135,7 @@ public final class LockQueues implements AutoCloseable {
      * @return the revision at which it had no predecessor, which is that of the entry if it never
      *     had one; empty if the key was lost
      */
-    public OptionalLong awaitTurn(EnqueueResult.Queued entry, LockWaiter waiter)
-            throws InterruptedException {
+    public OptionalLong awaitTurn(EnqueueResult.Queued entry, LockWaiter waiter) throws InterruptedException {
         var lockKey = entry.lockKey();
         var lookup = newestBefore(lockKey, entry.revision());
         while (lookup.found().isPresent()) {
@@ -169,8 +164,7 @@ public final class LockQueues implements AutoCloseable {
     public record Lookup(Optional<KeyValue> found, long revision) {}
 
     /** Reports the head of a queue, now and whenever it or its value changes, until cancelled. */
-    public void observe(Bytes name, Listener listener, LockWaiter waiter)
-            throws InterruptedException {
+    public void observe(Bytes name, Listener listener, LockWaiter waiter) throws InterruptedException {
         var prefix = prefix(name);
         @Nullable KeyValue reported = null;
         try (var _ = notifier.subscribe(List.of(prefix), waiter)) {
@@ -222,24 +216,14 @@ public final class LockQueues implements AutoCloseable {
             return lookup(range);
         }
         return replica.state().kv().range(range)
-                        instanceof KvResponse.Success(KvResult.Ranged(var found, _, _, _))
+                        instanceof KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _))
                 ? new Lookup(found.stream().findFirst(), revision)
                 : newestBefore(lockKey, NOW);
     }
 
     private Lookup oldest(Bytes prefix) {
-        var options =
-                new RangeOptions(
-                        0,
-                        1,
-                        RangeOptions.SortOrder.ASCENDING,
-                        RangeOptions.SortTarget.CREATE,
-                        false,
-                        false,
-                        0,
-                        0,
-                        0,
-                        0);
+        var options = new RangeOptions(
+                0, 1, RangeOptions.SortOrder.ASCENDING, RangeOptions.SortTarget.CREATE, false, false, 0, 0, 0, 0);
         return lookup(new Operation.Range(prefixRange(prefix), options));
     }
 
@@ -259,8 +243,7 @@ public final class LockQueues implements AutoCloseable {
 
     private Lookup lookup(Operation.Range range) {
         return replica.state().kv().range(range)
-                        instanceof
-                        KvResponse.Success(KvResult.Ranged(var found, _, _, var revision))
+                        instanceof KvResponse.Success(KvResult.Ranged(var found, var _, var _, var revision))
                 ? new Lookup(found.stream().findFirst(), revision)
                 : new Lookup(Optional.empty(), replica.state().kv().revision());
     }
@@ -270,9 +253,7 @@ public final class LockQueues implements AutoCloseable {
     }
 
     private static @Nullable KvResult done(Outcome outcome) {
-        return outcome instanceof Outcome.Applied(ApplyResult.Kv(var result, _), _, _)
-                ? result
-                : null;
+        return outcome instanceof Outcome.Applied(ApplyResult.Kv(var result, var _), var _, var _) ? result : null;
     }
 
     private static List<Compare> isSameKey(LockKey lockKey) {

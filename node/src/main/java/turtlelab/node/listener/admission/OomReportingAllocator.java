@@ -29,16 +29,15 @@ public final class OomReportingAllocator extends AbstractByteBufAllocator {
      * @param onExhausted called, possibly repeatedly, when direct memory runs out
      */
     public static OomReportingAllocator pooled(Consumer<OutOfMemoryError> onExhausted) {
-        var pool =
-                new PooledByteBufAllocator(
-                        true,
-                        PooledByteBufAllocator.defaultNumHeapArena(),
-                        PooledByteBufAllocator.defaultNumDirectArena(),
-                        PooledByteBufAllocator.defaultPageSize(),
-                        ORDER,
-                        PooledByteBufAllocator.defaultSmallCacheSize(),
-                        PooledByteBufAllocator.defaultNormalCacheSize(),
-                        PooledByteBufAllocator.defaultUseCacheForAllThreads());
+        var pool = new PooledByteBufAllocator(
+                true,
+                PooledByteBufAllocator.defaultNumHeapArena(),
+                PooledByteBufAllocator.defaultNumDirectArena(),
+                PooledByteBufAllocator.defaultPageSize(),
+                ORDER,
+                PooledByteBufAllocator.defaultSmallCacheSize(),
+                PooledByteBufAllocator.defaultNormalCacheSize(),
+                PooledByteBufAllocator.defaultUseCacheForAllThreads());
         return new OomReportingAllocator(pool, onExhausted);
     }
 

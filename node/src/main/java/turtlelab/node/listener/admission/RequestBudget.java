@@ -27,10 +27,7 @@ public final class RequestBudget {
      */
     public RequestBudget(long bytes, Duration timeout) {
         this.small = new ByteSemaphore(bytes, 0);
-        this.large =
-                new ByteSemaphore(
-                        bytes,
-                        Math.clamp(bytes / SMALL_BYTES, MIN_QUEUE_CAPACITY, Integer.MAX_VALUE));
+        this.large = new ByteSemaphore(bytes, Math.clamp(bytes / SMALL_BYTES, MIN_QUEUE_CAPACITY, Integer.MAX_VALUE));
         this.timeout = timeout;
     }
 

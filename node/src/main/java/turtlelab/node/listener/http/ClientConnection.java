@@ -27,7 +27,8 @@ public final class ClientConnection {
 
     /** The connection of a request that has not reached a servlet yet. */
     public static ClientConnection of(Request inner) {
-        return new ClientConnection(inner.getConnectionMetaData().getConnection().getEndPoint());
+        return new ClientConnection(
+                inner.getConnectionMetaData().getConnection().getEndPoint());
     }
 
     /** Disables the idle timeout. */
@@ -45,8 +46,7 @@ public final class ClientConnection {
      * other thread reads.
      */
     public boolean isDisconnected() {
-        return endPoint instanceof HandoffConnector.PrefixEndPoint prefixed
-                && prefixed.isDisconnected();
+        return endPoint instanceof HandoffConnector.PrefixEndPoint prefixed && prefixed.isDisconnected();
     }
 
     public boolean isSecure() {
@@ -59,8 +59,6 @@ public final class ClientConnection {
     }
 
     private Optional<TlsConnection> tls() {
-        return endPoint instanceof HandoffConnector.PrefixEndPoint prefixed
-                ? prefixed.tls()
-                : Optional.empty();
+        return endPoint instanceof HandoffConnector.PrefixEndPoint prefixed ? prefixed.tls() : Optional.empty();
     }
 }

@@ -17,18 +17,16 @@ public final class DisconnectDetector implements AutoCloseable {
     private static final long PERIOD_MILLIS = 1000;
 
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("disconnect-detector").factory());
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("disconnect-detector").factory());
 
     private DisconnectDetector() {}
 
     /** Starts polling. */
     public static DisconnectDetector start() {
         var detector = new DisconnectDetector();
-        var _ =
-                detector.thread.scheduleWithFixedDelay(
-                        detector::poll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = detector.thread.scheduleWithFixedDelay(
+                detector::poll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         return detector;
     }
 

@@ -51,13 +51,12 @@ final class GoFraming extends HttpGenerator {
 
         @Override
         public Connection newConnection(Connector connector, EndPoint endPoint) {
-            var connection =
-                    new HttpConnection(getHttpConfiguration(), connector, endPoint) {
-                        @Override
-                        protected HttpGenerator newHttpGenerator() {
-                            return new GoFraming(() -> getParser().isTerminated());
-                        }
-                    };
+            var connection = new HttpConnection(getHttpConfiguration(), connector, endPoint) {
+                @Override
+                protected HttpGenerator newHttpGenerator() {
+                    return new GoFraming(() -> getParser().isTerminated());
+                }
+            };
             connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
             return configure(connection, connector, endPoint);
         }
@@ -65,8 +64,7 @@ final class GoFraming extends HttpGenerator {
 
     /** Returns the buffers to write, with a CRLF appended if they end in a chunk. */
     static ByteBuffer[] completed(Connection connection, ByteBuffer... buffers) {
-        return connection instanceof HttpConnection http
-                        && http.getGenerator() instanceof GoFraming framing
+        return connection instanceof HttpConnection http && http.getGenerator() instanceof GoFraming framing
                 ? framing.withLineEnd(buffers)
                 : buffers;
     }
@@ -91,8 +89,7 @@ final class GoFraming extends HttpGenerator {
             @Nullable ByteBuffer content,
             boolean last)
             throws IOException {
-        boolean isHttp10 =
-                isIdle() && response != null && response.getHttpVersion() == HttpVersion.HTTP_1_0;
+        boolean isHttp10 = isIdle() && response != null && response.getHttpVersion() == HttpVersion.HTTP_1_0;
         var next = super.generateResponse(response, headOnly, header, chunkSize, content, last);
         if (next != Result.FLUSH) {
             return next;

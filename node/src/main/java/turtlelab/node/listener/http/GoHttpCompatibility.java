@@ -9,8 +9,7 @@ import org.eclipse.jetty.server.Request;
 
 /** A request customizer that makes Jetty and Javalin behave like Go's server on every route. */
 final class GoHttpCompatibility implements HttpConfiguration.Customizer {
-    private static final Set<String> KNOWN_METHODS =
-            Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH");
+    private static final Set<String> KNOWN_METHODS = Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH");
 
     @Override
     public Request customize(Request request, HttpFields.Mutable responseHeaders) {

@@ -45,8 +45,7 @@ final class HandoffConnector extends AbstractConnector {
     }
 
     /** Closes a connection that holds header budget after its response. */
-    private static Request closeIfLargeHeaders(
-            Request request, HttpFields.Mutable responseHeaders) {
+    private static Request closeIfLargeHeaders(Request request, HttpFields.Mutable responseHeaders) {
         var end = request.getConnectionMetaData().getConnection().getEndPoint();
         if (end instanceof PrefixEndPoint ours && ours.headerBudget.hasReservation()) {
             responseHeaders.put(HttpFields.CONNECTION_CLOSE);
@@ -76,18 +75,14 @@ final class HandoffConnector extends AbstractConnector {
         }
 
         @Override
-        protected EndPoint newEndPoint(
-                SelectableChannel channel, ManagedSelector selector, SelectionKey key) {
-            var endPoint =
-                    new PrefixEndPoint(
-                            HandoffConnector.this, (SocketChannel) channel, selector, key);
+        protected EndPoint newEndPoint(SelectableChannel channel, ManagedSelector selector, SelectionKey key) {
+            var endPoint = new PrefixEndPoint(HandoffConnector.this, (SocketChannel) channel, selector, key);
             endPoint.setIdleTimeout(getIdleTimeout());
             return endPoint;
         }
 
         @Override
-        public Connection newConnection(
-                SelectableChannel channel, EndPoint endPoint, Object attachment) {
+        public Connection newConnection(SelectableChannel channel, EndPoint endPoint, Object attachment) {
             return getDefaultConnectionFactory().newConnection(HandoffConnector.this, endPoint);
         }
 
@@ -113,11 +108,7 @@ final class HandoffConnector extends AbstractConnector {
         private final Optional<TlsConnection> tls;
         private @Nullable ByteBuffer prefix;
 
-        PrefixEndPoint(
-                HandoffConnector connector,
-                SocketChannel channel,
-                ManagedSelector selector,
-                SelectionKey key) {
+        PrefixEndPoint(HandoffConnector connector, SocketChannel channel, ManagedSelector selector, SelectionKey key) {
             super(channel, selector, key, connector.getScheduler());
             this.executor = VirtualThreads.getVirtualThreadsExecutor(connector.getExecutor());
             this.headerBudget = new HeaderBudget(connector.headerMemory);

@@ -15,8 +15,7 @@ import turtlelab.node.tls.AcceptedConnection;
 
 /** A Javalin server without banners or a listening socket, running requests on virtual threads. */
 public final class JavalinServer implements AutoCloseable {
-    private static final String REFERENCES_IN_LINE =
-            "org.eclipse.jetty.util.referencesPerCacheLine";
+    private static final String REFERENCES_IN_LINE = "org.eclipse.jetty.util.referencesPerCacheLine";
     private static final int IDLE_MILLIS = 60_000;
     private static final int THREADS = 24;
 
@@ -29,12 +28,10 @@ public final class JavalinServer implements AutoCloseable {
 
     private JavalinServer(String name, Consumer<JavalinConfig> routes) {
         this.name = name;
-        this.javalin =
-                Javalin.create(
-                        config -> {
-                            configure(config);
-                            routes.accept(config);
-                        });
+        this.javalin = Javalin.create(config -> {
+            configure(config);
+            routes.accept(config);
+        });
     }
 
     /**
@@ -67,15 +64,13 @@ public final class JavalinServer implements AutoCloseable {
         config.http.compressionStrategy = CompressionStrategy.NONE;
         var threads = new QueuedThreadPool(THREADS, 2);
         threads.setName(name + "-http");
-        threads.setVirtualThreadsExecutor(
-                VirtualThreads.getNamedVirtualThreadsExecutor(name + "-request-"));
+        threads.setVirtualThreadsExecutor(VirtualThreads.getNamedVirtualThreadsExecutor(name + "-request-"));
         config.jetty.threadPool = threads;
         config.jetty.modifyServer(server -> server.setErrorHandler(new PlainErrorHandler()));
-        config.jetty.modifyServletContextHandler(
-                context -> {
-                    context.getServletHandler().setDecodeAmbiguousURIs(true);
-                    context.setSessionHandler(new NoOpSessionHandler());
-                });
+        config.jetty.modifyServletContextHandler(context -> {
+            context.getServletHandler().setDecodeAmbiguousURIs(true);
+            context.setSessionHandler(new NoOpSessionHandler());
+        });
         config.jetty.addConnector(this::connect);
     }
 

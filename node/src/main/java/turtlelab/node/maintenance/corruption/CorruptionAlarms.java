@@ -47,10 +47,9 @@ final class CorruptionAlarms {
             return;
         }
         if (member.isNone()) {
-            LOG.error(
-                    "members' data differ, and no majority agrees: compare them with 'etcdctl"
-                        + " endpoint hashkv --cluster', decide whose data are right, and replace"
-                        + " the others with 'labctl replace NODE'");
+            LOG.error("members' data differ, and no majority agrees: compare them with 'etcdctl"
+                    + " endpoint hashkv --cluster', decide whose data are right, and replace"
+                    + " the others with 'labctl replace NODE'");
         } else if (replica.state().members().find(member).isPresent()) {
             LOG.error("the data of member {} differ from the majority's; {}", member, fix(member));
         }
@@ -79,17 +78,17 @@ final class CorruptionAlarms {
     private void disarm(MemberId member) {
         if (isRaised(member)) {
             LOG.info("disarming the CORRUPT alarm of member {}", member);
-            replica.execute(new Command.DisarmAlarm(new RaisedAlarm(member, Alarm.CORRUPT))).join();
+            replica.execute(new Command.DisarmAlarm(new RaisedAlarm(member, Alarm.CORRUPT)))
+                    .join();
         }
     }
 
     /** Instructions for replacing a corrupt member, with labctl or manually. */
     String fix(MemberId member) {
         var name = replica.state().members().find(member).map(MemberInfo::name).orElse("");
-        var text =
-                "replace it with 'labctl replace %s', or by hand: 'etcdctl member remove %s', stop"
-                        + " it, wipe its data dir, 'etcdctl member add %s --peer-urls=URL', and"
-                        + " start it with --initial-cluster-state=existing";
+        var text = "replace it with 'labctl replace %s', or by hand: 'etcdctl member remove %s', stop"
+                + " it, wipe its data dir, 'etcdctl member add %s --peer-urls=URL', and"
+                + " start it with --initial-cluster-state=existing";
         return text.formatted(name, member, name);
     }
 }

@@ -48,10 +48,8 @@ public final class CorruptionChecker {
     }
 
     /** Starts checking until the task is closed. */
-    public static BackgroundTask start(
-            Replica replica, StateHashClient peers, Duration interval, TimeSource time) {
-        return BackgroundTask.start(
-                "corruption-check", new CorruptionChecker(replica, peers, interval, time)::run);
+    public static BackgroundTask start(Replica replica, StateHashClient peers, Duration interval, TimeSource time) {
+        return BackgroundTask.start("corruption-check", new CorruptionChecker(replica, peers, interval, time)::run);
     }
 
     private void run(BackgroundTask task) throws InterruptedException {
@@ -80,18 +78,14 @@ public final class CorruptionChecker {
             alarms.disarmRemoved();
         }
         // In slow motion no round would end in time, and each try would leave an entry.
-        if (time.isPast(dueAt)
-                && !time.isSlowed()
-                && (local.needsComparison() || (isLeader && needsComparison()))) {
+        if (time.isPast(dueAt) && !time.isSlowed() && (local.needsComparison() || (isLeader && needsComparison()))) {
             compare(TIMEOUT);
         }
     }
 
     private boolean needsComparison() {
         return replica.state().members().list().size() > 1
-                && (replica.state().appliedIndex() != comparedIndex
-                        || !coverage.isComplete()
-                        || isMissedMemberBack());
+                && (replica.state().appliedIndex() != comparedIndex || !coverage.isComplete() || isMissedMemberBack());
     }
 
     /** Each comparison adds a log entry, so none is run for a member that is still unreachable. */
@@ -103,15 +97,13 @@ public final class CorruptionChecker {
     private void compare(Duration timeout) {
         var spans = coverage.spans(replica.state().kv().revision());
         var first = runRound(spans, timeout);
-        var round =
-                first.isEmpty() || areAlarmsRaised(first.get())
-                        ? first
-                        : runRound(spans, timeout).map(second -> second.intersect(first.get()));
+        var round = first.isEmpty() || areAlarmsRaised(first.get())
+                ? first
+                : runRound(spans, timeout).map(second -> second.intersect(first.get()));
         local.applyResult(round);
         round.ifPresent(it -> alarms.raise(it.corrupt()));
-        var settled =
-                round.filter(it -> it.corrupt().equals(first.orElseThrow().corrupt()))
-                        .filter(this::areAlarmsRaised);
+        var settled = round.filter(it -> it.corrupt().equals(first.orElseThrow().corrupt()))
+                .filter(this::areAlarmsRaised);
         settled.ifPresent(this::noteCompared);
         dueAt = time.deadline(settled.isPresent() ? interval : POLL_INTERVAL);
     }

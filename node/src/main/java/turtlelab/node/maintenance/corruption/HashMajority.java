@@ -37,14 +37,12 @@ record HashMajority(Set<MemberId> voters, Map<MemberId, StateHashes> reported) {
 
     /** Members that compacted since the checkpoint hash other versions, so they are grouped. */
     private Set<MemberId> versionOutliers(int span) {
-        var byCompaction =
-                reported.entrySet().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        one -> one.getValue().versions().get(span).compacted(),
-                                        Collectors.toMap(
-                                                Map.Entry::getKey,
-                                                one -> one.getValue().versions().get(span))));
+        var byCompaction = reported.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.getValue().versions().get(span).compacted(),
+                        Collectors.toMap(
+                                Map.Entry::getKey,
+                                one -> one.getValue().versions().get(span))));
         return byCompaction.values().stream()
                 .flatMap(hashes -> outliers(hashes).stream())
                 .collect(Collectors.toSet());

@@ -28,23 +28,14 @@ import turtlelab.node.state.corruption.StateHashes;
  * @param responses the number of other members that responded
  * @param unresponsive members that did not respond
  */
-record HashRound(
-        long index,
-        Set<MemberId> corrupt,
-        StateHashes own,
-        int responses,
-        Set<MemberId> unresponsive) {
+record HashRound(long index, Set<MemberId> corrupt, StateHashes own, int responses, Set<MemberId> unresponsive) {
     /** Runs a comparison; empty if there is no leader in time or this member has no hashes. */
-    static Optional<HashRound> run(
-            Replica replica, StateHashClient peers, List<RevisionSpan> spans, Duration timeout) {
-        return checkpoint(replica, timeout)
-                .flatMap(
-                        index -> {
-                            var request = new StateHashes.Request(index, spans);
-                            var hashes = collect(replica, peers, request, timeout);
-                            return Optional.ofNullable(hashes.get(replica.self()))
-                                    .map(own -> evaluate(replica, index, own, hashes));
-                        });
+    static Optional<HashRound> run(Replica replica, StateHashClient peers, List<RevisionSpan> spans, Duration timeout) {
+        return checkpoint(replica, timeout).flatMap(index -> {
+            var request = new StateHashes.Request(index, spans);
+            var hashes = collect(replica, peers, request, timeout);
+            return Optional.ofNullable(hashes.get(replica.self())).map(own -> evaluate(replica, index, own, hashes));
+        });
     }
 
     /** Whether any other member responded. */
@@ -59,17 +50,10 @@ record HashRound(
         return new HashRound(index, both, own, responses, unresponsive);
     }
 
-    private static HashRound evaluate(
-            Replica replica, long index, StateHashes own, Map<MemberId, StateHashes> hashes) {
+    private static HashRound evaluate(Replica replica, long index, StateHashes own, Map<MemberId, StateHashes> hashes) {
         var voters = members(replica, member -> !member.learner());
-        var unresponsive =
-                members(replica, member -> member.started() && !hashes.containsKey(member.id()));
-        return new HashRound(
-                index,
-                new HashMajority(voters, hashes).corrupt(),
-                own,
-                hashes.size() - 1,
-                unresponsive);
+        var unresponsive = members(replica, member -> member.started() && !hashes.containsKey(member.id()));
+        return new HashRound(index, new HashMajority(voters, hashes).corrupt(), own, hashes.size() - 1, unresponsive);
     }
 
     private static Set<MemberId> members(Replica replica, Predicate<MemberInfo> which) {
@@ -81,11 +65,9 @@ record HashRound(
 
     private static Optional<Long> checkpoint(Replica replica, Duration timeout) {
         return replica.execute(HashCheckpoint.MARKER)
-                .thenApply(
-                        outcome ->
-                                outcome instanceof Outcome.Applied(_, var index, _)
-                                        ? Optional.of(index)
-                                        : Optional.<Long>empty())
+                .thenApply(outcome -> outcome instanceof Outcome.Applied(var _, var index, var _)
+                        ? Optional.of(index)
+                        : Optional.<Long>empty())
                 .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
@@ -101,8 +83,7 @@ record HashRound(
             }
         }
         var hashes = new HashMap<MemberId, StateHashes>();
-        responses.forEach(
-                (member, response) -> response.join().ifPresent(it -> hashes.put(member, it)));
+        responses.forEach((member, response) -> response.join().ifPresent(it -> hashes.put(member, it)));
         return hashes;
     }
 

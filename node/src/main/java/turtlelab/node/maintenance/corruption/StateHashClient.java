@@ -12,6 +12,5 @@ public interface StateHashClient {
      * Requests a member's hashes; empty if it does not respond in time, lacks that checkpoint, or
      * runs a version without this call. Completes soon after the timeout at the latest.
      */
-    CompletableFuture<Optional<StateHashes>> hashes(
-            MemberInfo member, StateHashes.Request request, Duration timeout);
+    CompletableFuture<Optional<StateHashes>> hashes(MemberInfo member, StateHashes.Request request, Duration timeout);
 }

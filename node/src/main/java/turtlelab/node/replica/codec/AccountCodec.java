@@ -7,41 +7,40 @@ import turtlelab.node.state.auth.Permission;
 
 /** The log encoding of v3 auth changes and of a request's authenticated user. */
 final class AccountCodec {
-    private static final List<AuthInfo.Method> METHODS =
-            List.of(
-                    AuthInfo.Method.NONE,
-                    AuthInfo.Method.BAD_TOKEN,
-                    AuthInfo.Method.CERTIFICATE,
-                    AuthInfo.Method.LOGIN,
-                    AuthInfo.Method.JWT,
-                    AuthInfo.Method.NODE);
+    private static final List<AuthInfo.Method> METHODS = List.of(
+            AuthInfo.Method.NONE,
+            AuthInfo.Method.BAD_TOKEN,
+            AuthInfo.Method.CERTIFICATE,
+            AuthInfo.Method.LOGIN,
+            AuthInfo.Method.JWT,
+            AuthInfo.Method.NODE);
 
     private AccountCodec() {}
 
     static void write(FieldWriter out, AuthInfo authInfo) {
-        out.tag(METHODS.indexOf(authInfo.method()))
-                .text(authInfo.name())
-                .number(authInfo.revision());
+        out.tag(METHODS.indexOf(authInfo.method())).text(authInfo.name()).number(authInfo.revision());
     }
 
     static void write(FieldWriter out, AccountChange change) {
         switch (change) {
             case AccountChange.Enable() -> out.tag(0);
             case AccountChange.Disable() -> out.tag(1);
-            case AccountChange.AddUser(var user, var hash) -> out.tag(2).text(user).text(hash);
+            case AccountChange.AddUser(var user, var hash) ->
+                out.tag(2).text(user).text(hash);
             case AccountChange.DeleteUser(var user) -> out.tag(3).text(user);
-            case AccountChange.SetPassword(var user, var hash) -> out.tag(4).text(user).text(hash);
-            case AccountChange.GrantRole(var user, var role) -> out.tag(5).text(user).text(role);
-            case AccountChange.RevokeRole(var user, var role) -> out.tag(6).text(user).text(role);
+            case AccountChange.SetPassword(var user, var hash) ->
+                out.tag(4).text(user).text(hash);
+            case AccountChange.GrantRole(var user, var role) ->
+                out.tag(5).text(user).text(role);
+            case AccountChange.RevokeRole(var user, var role) ->
+                out.tag(6).text(user).text(role);
             case AccountChange.AddRole(var role) -> out.tag(7).text(role);
             case AccountChange.DeleteRole(var role) -> out.tag(8).text(role);
 
-            case AccountChange.GrantPermission(
-                            var role,
-                            Permission(var range, var reads, var writes)) ->
-                    OperationCodec.write(out.tag(9).text(role), range).flag(reads).flag(writes);
+            case AccountChange.GrantPermission(var role, Permission(var range, var reads, var writes)) ->
+                OperationCodec.write(out.tag(9).text(role), range).flag(reads).flag(writes);
             case AccountChange.RevokePermission(var role, var range) ->
-                    OperationCodec.write(out.tag(10).text(role), range);
+                OperationCodec.write(out.tag(10).text(role), range);
         }
     }
 
@@ -63,9 +62,8 @@ final class AccountCodec {
             case 8 -> new AccountChange.DeleteRole(in.text());
 
             case 9 ->
-                    new AccountChange.GrantPermission(
-                            in.text(),
-                            new Permission(OperationCodec.range(in), in.flag(), in.flag()));
+                new AccountChange.GrantPermission(
+                        in.text(), new Permission(OperationCodec.range(in), in.flag(), in.flag()));
             case 10 -> new AccountChange.RevokePermission(in.text(), OperationCodec.range(in));
             default -> throw new MalformedCommandException("change of accounts " + kind);
         };

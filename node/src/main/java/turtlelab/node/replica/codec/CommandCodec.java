@@ -54,16 +54,15 @@ public final class CommandCodec {
                 writeCommand(out, inner);
                 AccountCodec.write(out, authInfo);
             }
-            case Command.ChangeAccounts(var change) ->
-                    AccountCodec.write(out.tag(CHANGE_ACCOUNTS), change);
+            case Command.ChangeAccounts(var change) -> AccountCodec.write(out.tag(CHANGE_ACCOUNTS), change);
             case Command.LogIn(var digest, var authInfo) ->
-                    AccountCodec.write(out.tag(LOG_IN).bytes(digest), authInfo);
+                AccountCodec.write(out.tag(LOG_IN).bytes(digest), authInfo);
             case Command.Write(var operation) -> OperationCodec.write(out.tag(WRITE), operation);
             case Command.WriteInTerm(var operation, var term) ->
-                    OperationCodec.write(out.tag(WRITE_IN_TERM).number(term), operation);
+                OperationCodec.write(out.tag(WRITE_IN_TERM).number(term), operation);
             case Command.Compact(var revision) -> out.tag(COMPACT).number(revision);
             case Command.GrantLease(var lease, var ttl) ->
-                    out.tag(GRANT_LEASE).fixed(lease).number(ttl);
+                out.tag(GRANT_LEASE).fixed(lease).number(ttl);
             case Command.RevokeLease(var lease) -> out.tag(REVOKE_LEASE).fixed(lease);
             case Command.ExpireLeases(var leases, var term) -> {
                 out.tag(EXPIRE_LEASES).number(term).number(leases.size());
@@ -72,9 +71,9 @@ public final class CommandCodec {
             case Command.V2(var change) -> write(out.tag(V2), change);
             case Command.V2Auth(var change) -> V2AuthCodec.write(out.tag(V2_AUTH), change);
             case Command.PublishMember(var member, var name, var clientUrls) ->
-                    out.tag(PUBLISH_MEMBER).fixed(member.value()).text(name).texts(clientUrls);
+                out.tag(PUBLISH_MEMBER).fixed(member.value()).text(name).texts(clientUrls);
             case Command.SetClusterVersion(var version) ->
-                    out.tag(SET_CLUSTER_VERSION).text(version);
+                out.tag(SET_CLUSTER_VERSION).text(version);
             case Command.RaiseAlarm(var alarm) -> write(out.tag(RAISE_ALARM), alarm);
             case Command.DisarmAlarm(var alarm) -> write(out.tag(DISARM_ALARM), alarm);
         }
@@ -93,15 +92,11 @@ public final class CommandCodec {
         var in = new FieldReader(bytes);
         var format = in.tag();
         if (format != FORMAT) {
-            throw new MalformedCommandException(
-                    "format " + format + " is not known to this version");
+            throw new MalformedCommandException("format " + format + " is not known to this version");
         }
         var id = ProposalId.read(in);
         var command = command(in);
-        var authenticated =
-                in.hasMore()
-                        ? new Command.Authenticated(AccountCodec.authInfo(in), command)
-                        : command;
+        var authenticated = in.hasMore() ? new Command.Authenticated(AccountCodec.authInfo(in), command) : command;
         in.end();
         return new Proposal(id, authenticated);
     }
@@ -123,8 +118,7 @@ public final class CommandCodec {
             }
             case V2 -> new Command.V2(v2(in));
             case V2_AUTH -> new Command.V2Auth(V2AuthCodec.read(in));
-            case PUBLISH_MEMBER ->
-                    new Command.PublishMember(new MemberId(in.fixed()), in.text(), in.texts());
+            case PUBLISH_MEMBER -> new Command.PublishMember(new MemberId(in.fixed()), in.text(), in.texts());
             case SET_CLUSTER_VERSION -> new Command.SetClusterVersion(in.text());
             case CHANGE_ACCOUNTS -> new Command.ChangeAccounts(AccountCodec.change(in));
             case LOG_IN -> new Command.LogIn(in.bytes(), AccountCodec.authInfo(in));
@@ -150,18 +144,18 @@ public final class CommandCodec {
             case V2Command.Set(var path, var content) -> write(out.tag(0).text(path), content);
             case V2Command.Create(var path, var content) -> write(out.tag(1).text(path), content);
             case V2Command.CreateInOrder(var path, var content) ->
-                    write(out.tag(2).text(path), content);
+                write(out.tag(2).text(path), content);
             case V2Command.Update(var path, var content) -> write(out.tag(3).text(path), content);
             case V2Command.CompareAndSwap(var path, var condition, var content) -> {
                 write(out.tag(4).text(path), condition);
                 write(out, content);
             }
             case V2Command.Delete(var path, var dir, var recursive) ->
-                    out.tag(5).text(path).flag(dir).flag(recursive);
+                out.tag(5).text(path).flag(dir).flag(recursive);
             case V2Command.CompareAndDelete(var path, var condition) ->
-                    write(out.tag(6).text(path), condition);
+                write(out.tag(6).text(path), condition);
             case V2Command.Expire(var path, var untilMillis) ->
-                    out.tag(7).text(path).number(untilMillis);
+                out.tag(7).text(path).number(untilMillis);
         }
     }
 

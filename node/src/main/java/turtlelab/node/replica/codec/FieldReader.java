@@ -73,7 +73,8 @@ final class FieldReader {
         }
     }
 
-    @Nullable String optionalText() throws MalformedCommandException {
+    @Nullable
+    String optionalText() throws MalformedCommandException {
         return flag() ? text() : null;
     }
 
@@ -109,8 +110,7 @@ final class FieldReader {
     private int length() throws MalformedCommandException {
         var length = number();
         if (length < 0 || length > in.remaining()) {
-            throw new MalformedCommandException(
-                    "a length of " + length + " with " + in.remaining() + " left");
+            throw new MalformedCommandException("a length of " + length + " with " + in.remaining() + " left");
         }
         return (int) length;
     }

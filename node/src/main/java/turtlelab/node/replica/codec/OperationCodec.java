@@ -20,15 +20,9 @@ final class OperationCodec {
     private static final int RANGE = 2;
     private static final int TXN = 3;
 
-    private static final List<SortOrder> ORDERS =
-            List.of(SortOrder.NONE, SortOrder.ASCENDING, SortOrder.DESCENDING);
+    private static final List<SortOrder> ORDERS = List.of(SortOrder.NONE, SortOrder.ASCENDING, SortOrder.DESCENDING);
     private static final List<SortTarget> TARGETS =
-            List.of(
-                    SortTarget.KEY,
-                    SortTarget.VERSION,
-                    SortTarget.CREATE,
-                    SortTarget.MOD,
-                    SortTarget.VALUE);
+            List.of(SortTarget.KEY, SortTarget.VERSION, SortTarget.CREATE, SortTarget.MOD, SortTarget.VALUE);
     private static final List<Relation> RELATIONS =
             List.of(Relation.EQUAL, Relation.GREATER, Relation.LESS, Relation.NOT_EQUAL);
 
@@ -37,17 +31,16 @@ final class OperationCodec {
     static void write(FieldWriter out, Operation operation) {
         switch (operation) {
             case Operation.Put put ->
-                    out.tag(PUT)
-                            .bytes(put.key())
-                            .bytes(put.value())
-                            .number(put.lease())
-                            .flag(put.prevKv())
-                            .flag(put.ignoreValue())
-                            .flag(put.ignoreLease());
+                out.tag(PUT)
+                        .bytes(put.key())
+                        .bytes(put.value())
+                        .number(put.lease())
+                        .flag(put.prevKv())
+                        .flag(put.ignoreValue())
+                        .flag(put.ignoreLease());
             case Operation.Delete(var range, var prevKv) ->
-                    write(out.tag(DELETE), range).flag(prevKv);
-            case Operation.Range(var range, var options) ->
-                    write(write(out.tag(RANGE), range), options);
+                write(out.tag(DELETE), range).flag(prevKv);
+            case Operation.Range(var range, var options) -> write(write(out.tag(RANGE), range), options);
             case Operation.Txn(var compares, var success, var failure) -> {
                 out.tag(TXN).number(compares.size());
                 compares.forEach(compare -> write(out, compare));
@@ -64,9 +57,7 @@ final class OperationCodec {
     private static Operation read(FieldReader in, int depthLeft) throws MalformedCommandException {
         var kind = in.tag();
         return switch (kind) {
-            case PUT ->
-                    new Operation.Put(
-                            in.bytes(), in.bytes(), in.number(), in.flag(), in.flag(), in.flag());
+            case PUT -> new Operation.Put(in.bytes(), in.bytes(), in.number(), in.flag(), in.flag(), in.flag());
             case DELETE -> new Operation.Delete(range(in), in.flag());
             case RANGE -> new Operation.Range(range(in), options(in));
             case TXN -> {

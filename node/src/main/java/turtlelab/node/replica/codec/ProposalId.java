@@ -11,7 +11,10 @@ import turtlelab.node.base.MemberId;
 public record ProposalId(MemberId origin, long sequence) {
     /** As the context of a membership change. */
     public Bytes encoded() {
-        return new FieldWriter(2 * Long.BYTES).fixed(origin.value()).fixed(sequence).finish();
+        return new FieldWriter(2 * Long.BYTES)
+                .fixed(origin.value())
+                .fixed(sequence)
+                .finish();
     }
 
     /**

@@ -13,11 +13,11 @@ final class V2AuthCodec {
     static void write(FieldWriter out, V2AuthCommand command) {
         switch (command) {
             case V2AuthCommand.CreateUser(var name, var hash, var roles) ->
-                    optional(out.tag(0).text(name).optionalText(hash), roles);
+                optional(out.tag(0).text(name).optionalText(hash), roles);
             case V2AuthCommand.PutUser(var name, var hash) ->
-                    out.tag(1).text(name).optionalText(hash);
+                out.tag(1).text(name).optionalText(hash);
             case V2AuthCommand.ChangeUser(var name, var hash, var grant, var revoke) ->
-                    out.tag(2).text(name).optionalText(hash).texts(grant).texts(revoke);
+                out.tag(2).text(name).optionalText(hash).texts(grant).texts(revoke);
             case V2AuthCommand.DeleteUser(var name) -> out.tag(3).text(name);
             case V2AuthCommand.CreateRole(var role) -> {
                 write(out.tag(9).text(role.name()), role.permissions());
@@ -39,23 +39,17 @@ final class V2AuthCodec {
         return switch (kind) {
             case 0 -> new V2AuthCommand.CreateUser(in.text(), in.optionalText(), optional(in));
             case 1 -> new V2AuthCommand.PutUser(in.text(), in.optionalText());
-            case 2 ->
-                    new V2AuthCommand.ChangeUser(
-                            in.text(), in.optionalText(), in.texts(), in.texts());
+            case 2 -> new V2AuthCommand.ChangeUser(in.text(), in.optionalText(), in.texts(), in.texts());
             case 3 -> new V2AuthCommand.DeleteUser(in.text());
             case 4 -> // written by earlier versions
-                    new V2AuthCommand.CreateRole(new V2Role(in.text(), orNone(permissions(in))));
+                new V2AuthCommand.CreateRole(new V2Role(in.text(), orNone(permissions(in))));
             case 5 -> new V2AuthCommand.ChangeRole(in.text(), permissions(in), permissions(in));
             case 6 -> new V2AuthCommand.DeleteRole(in.text());
             case 7 -> new V2AuthCommand.Enable();
             case 8 -> new V2AuthCommand.Disable();
             case 9 ->
-                    new V2AuthCommand.CreateRole(
-                            new V2Role(
-                                    in.text(),
-                                    orNone(permissions(in)),
-                                    permissions(in),
-                                    permissions(in)));
+                new V2AuthCommand.CreateRole(
+                        new V2Role(in.text(), orNone(permissions(in)), permissions(in), permissions(in)));
             default -> throw new MalformedCommandException("v2 auth change " + kind);
         };
     }
@@ -68,8 +62,7 @@ final class V2AuthCodec {
         }
     }
 
-    private static @Nullable V2Permissions permissions(FieldReader in)
-            throws MalformedCommandException {
+    private static @Nullable V2Permissions permissions(FieldReader in) throws MalformedCommandException {
         return in.flag() ? new V2Permissions(optional(in), optional(in)) : null;
     }
 
@@ -84,8 +77,7 @@ final class V2AuthCodec {
         }
     }
 
-    private static @Nullable List<String> optional(FieldReader in)
-            throws MalformedCommandException {
+    private static @Nullable List<String> optional(FieldReader in) throws MalformedCommandException {
         return in.flag() ? in.texts() : null;
     }
 }

@@ -27,17 +27,14 @@ record ApplyThreadTasks(MaintenanceAccess replica) {
      */
     <T> CompletableFuture<T> get(Supplier<T> source, Consumer<T> discard) {
         var result = new CompletableFuture<T>();
-        var accepted =
-                replica.betweenBatches(
-                        () -> {
-                            var value = source.get();
-                            if (!result.complete(value)) {
-                                discard.accept(value);
-                            }
-                        });
+        var accepted = replica.betweenBatches(() -> {
+            var value = source.get();
+            if (!result.complete(value)) {
+                discard.accept(value);
+            }
+        });
         if (!accepted) {
-            result.completeExceptionally(
-                    new RejectedExecutionException("the member is stopping or overloaded"));
+            result.completeExceptionally(new RejectedExecutionException("the member is stopping or overloaded"));
         }
         return result.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }

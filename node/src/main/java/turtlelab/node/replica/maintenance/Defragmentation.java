@@ -46,8 +46,6 @@ final class Defragmentation {
         var size = replica.storage().size().allocated();
         idle = size < smallest ? 0 : idle + 1;
         smallest = Math.min(smallest, size);
-        return ++rounds < MAX_ROUNDS && idle < MAX_IDLE_ROUNDS
-                ? run()
-                : CompletableFuture.completedFuture(null);
+        return ++rounds < MAX_ROUNDS && idle < MAX_IDLE_ROUNDS ? run() : CompletableFuture.completedFuture(null);
     }
 }

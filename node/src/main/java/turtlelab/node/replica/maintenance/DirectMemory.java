@@ -14,9 +14,7 @@ public final class DirectMemory implements KeyAllocator {
     public @Nullable MemorySegment allocate(int bytes) {
         try {
             return Arena.ofAuto().allocate(bytes);
-        } catch (
-                OutOfMemoryError
-                        _) { // Only direct memory is exhausted; the keys can go on the heap
+        } catch (OutOfMemoryError _) { // Only direct memory is exhausted; the keys can go on the heap
             // instead.
             return null;
         }

@@ -24,22 +24,16 @@ final class HashCheckpoints {
     private final TreeMap<Long, SoftReference<HashCheckpoint>> checkpoints = new TreeMap<>();
 
     @GuardedBy("this")
-    private final TreeMap<Long, CompletableFuture<Optional<HashCheckpoint>>> awaited =
-            new TreeMap<>();
+    private final TreeMap<Long, CompletableFuture<Optional<HashCheckpoint>>> awaited = new TreeMap<>();
 
     void add(HashCheckpoint checkpoint) {
         store(checkpoint)
-                .forEach(
-                        (index, waiter) ->
-                                waiter.complete(
-                                        index == checkpoint.index()
-                                                ? Optional.of(checkpoint)
-                                                : Optional.empty()));
+                .forEach((index, waiter) ->
+                        waiter.complete(index == checkpoint.index() ? Optional.of(checkpoint) : Optional.empty()));
     }
 
     /** Stores the checkpoint and returns the waiters that are now due. */
-    private synchronized Map<Long, CompletableFuture<Optional<HashCheckpoint>>> store(
-            HashCheckpoint checkpoint) {
+    private synchronized Map<Long, CompletableFuture<Optional<HashCheckpoint>>> store(HashCheckpoint checkpoint) {
         checkpoints.put(checkpoint.index(), new SoftReference<>(checkpoint));
         if (checkpoints.size() > MAX_RETAINED) {
             checkpoints.pollFirstEntry();
@@ -55,22 +49,19 @@ final class HashCheckpoints {
         var stored = checkpoints.get(index);
         var isOver = !checkpoints.isEmpty() && checkpoints.lastKey() > index;
         if (stored != null || isOver || awaited.size() >= MAX_WAITING) {
-            return CompletableFuture.completedFuture(
-                    Optional.ofNullable(stored).map(SoftReference::get));
+            return CompletableFuture.completedFuture(Optional.ofNullable(stored).map(SoftReference::get));
         }
         return awaited.computeIfAbsent(index, this::await).copy();
     }
 
     private CompletableFuture<Optional<HashCheckpoint>> await(long index) {
         var result = new CompletableFuture<Optional<HashCheckpoint>>();
-        var _ =
-                result.completeOnTimeout(Optional.empty(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .thenRun(() -> forget(index, result));
+        var _ = result.completeOnTimeout(Optional.empty(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenRun(() -> forget(index, result));
         return result;
     }
 
-    private synchronized void forget(
-            long index, CompletableFuture<Optional<HashCheckpoint>> result) {
+    private synchronized void forget(long index, CompletableFuture<Optional<HashCheckpoint>> result) {
         awaited.remove(index, result);
     }
 }

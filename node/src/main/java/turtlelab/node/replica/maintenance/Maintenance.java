@@ -19,8 +19,7 @@ public interface Maintenance {
     CompletableFuture<KvHash> kvHash(long revision);
 
     /** The hash that clients see. Members compare {@link #kvHash}, as earlier releases do. */
-    CompletableFuture<KvHash> etcdHash(
-            long revision, BiConsumer<Checksum, KvTables.Version> encoder);
+    CompletableFuture<KvHash> etcdHash(long revision, BiConsumer<Checksum, KvTables.Version> encoder);
 
     /** A checksum of all replicated state, at an unspecified moment. */
     CompletableFuture<Integer> hash();

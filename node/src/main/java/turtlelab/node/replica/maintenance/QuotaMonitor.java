@@ -87,8 +87,7 @@ public final class QuotaMonitor {
 
     private boolean fits(long cost, boolean makesRevision) {
         return fitsFile(cost)
-                && (!replica.view().memory().data().exceeds(limits.data)
-                        || (makesRevision && isWaitingForARevision()));
+                && (!replica.view().memory().data().exceeds(limits.data) || (makesRevision && isWaitingForARevision()));
     }
 
     /**
@@ -120,9 +119,9 @@ public final class QuotaMonitor {
         if (memory.data().exceeds(limits.data)) {
             LOG.warn(
                     "no space: the {} keys in the history use {} MB of heap, leases {} MB and v2"
-                        + " keys {} MB (limit {} together), and long keys {} MB off-heap (limit"
-                        + " {}); delete or revoke some, compact and disarm the alarm, or give this"
-                        + " member a larger heap (TURTLED_HEAP)",
+                            + " keys {} MB (limit {} together), and long keys {} MB off-heap (limit"
+                            + " {}); delete or revoke some, compact and disarm the alarm, or give this"
+                            + " member a larger heap (TURTLED_HEAP)",
                     replica.view().kv().keys(),
                     memory.index().heapBytes() >> 20,
                     memory.leaseBytes() >> 20,

@@ -9,8 +9,7 @@ import turtlelab.node.base.DurationHistogram;
  * @param received from a leader's offer until its snapshot is installed
  * @param syncs fsyncs of received snapshots
  */
-public record SnapshotTimings(
-        DurationHistogram sent, DurationHistogram received, DurationHistogram syncs) {
+public record SnapshotTimings(DurationHistogram sent, DurationHistogram received, DurationHistogram syncs) {
     private static final double SENT_SECONDS = 0.01;
     private static final double RECEIVED_SECONDS = 0.1;
 

@@ -34,8 +34,7 @@ public final class StoreMaintenance implements Maintenance, AutoCloseable {
     private final HashCheckpoints checkpoints = new HashCheckpoints();
     private final CorruptionGate corruptionGate = new CorruptionGate();
     private final AtomicBoolean compactingFurther = new AtomicBoolean();
-    private final ConcurrentLinkedQueue<CompletableFuture<Void>> awaitingCompaction =
-            new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<CompletableFuture<Void>> awaitingCompaction = new ConcurrentLinkedQueue<>();
 
     public StoreMaintenance(MaintenanceAccess replica, WorkerFactory workers, TimeSource time) {
         this.replica = replica;
@@ -50,24 +49,19 @@ public final class StoreMaintenance implements Maintenance, AutoCloseable {
      */
     public void tick() {
         if (replica.state().isCompacting()) {
-            if (compactingFurther.compareAndSet(false, true)
-                    && !replica.betweenBatches(this::compactFurther)) {
+            if (compactingFurther.compareAndSet(false, true) && !replica.betweenBatches(this::compactFurther)) {
                 compactingFurther.set(false);
             }
         } else {
-            for (var waiting = awaitingCompaction.poll();
-                    waiting != null;
-                    waiting = awaitingCompaction.poll()) {
+            for (var waiting = awaitingCompaction.poll(); waiting != null; waiting = awaitingCompaction.poll()) {
                 waiting.complete(null);
             }
         }
     }
 
     @Override
-    public CompletableFuture<KvHash> etcdHash(
-            long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
-        return inBackground(
-                metrics.kvHashes(), () -> replica.state().kv().etcdHash(revision, encoder));
+    public CompletableFuture<KvHash> etcdHash(long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
+        return inBackground(metrics.kvHashes(), () -> replica.state().kv().etcdHash(revision, encoder));
     }
 
     @Override
@@ -97,9 +91,8 @@ public final class StoreMaintenance implements Maintenance, AutoCloseable {
         return checkpoints
                 .at(request.index())
                 .thenApplyAsync(
-                        checkpoint ->
-                                checkpoint.flatMap(
-                                        it -> StateHashes.of(it, request, replica.state().kv())),
+                        checkpoint -> checkpoint.flatMap(it ->
+                                StateHashes.of(it, request, replica.state().kv())),
                         thread);
     }
 
@@ -124,15 +117,12 @@ public final class StoreMaintenance implements Maintenance, AutoCloseable {
     public CompletableFuture<Void> defragment() {
         long from = time.nanos();
         metrics.defragmenting().incrementAndGet();
-        return new Defragmentation(replica, applyTasks, thread)
-                .run()
-                .whenComplete(
-                        (_, failure) -> {
-                            metrics.defragmenting().decrementAndGet();
-                            if (failure == null) {
-                                metrics.defragmentations().add(time.nanos() - from);
-                            }
-                        });
+        return new Defragmentation(replica, applyTasks, thread).run().whenComplete((_, failure) -> {
+            metrics.defragmenting().decrementAndGet();
+            if (failure == null) {
+                metrics.defragmentations().add(time.nanos() - from);
+            }
+        });
     }
 
     @Override

@@ -22,19 +22,17 @@ import turtlelab.node.state.mvcc.KeyRange;
 /** A user and a role as etcd stores them. */
 final class AccountMessages {
 
-    private static final Pattern BCRYPT =
-            Pattern.compile("\\$2[abxy]?\\$\\d\\d\\$[./A-Za-z0-9]{53}");
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[abxy]?\\$\\d\\d\\$[./A-Za-z0-9]{53}");
 
     private AccountMessages() {}
 
     static Bytes of(String name, AuthUser user) {
-        return ProtoValue.encode(
-                User.newBuilder()
-                        .setName(ByteString.copyFromUtf8(name))
-                        .setPassword(ByteString.copyFromUtf8(user.hash()))
-                        .addAllRoles(user.roles())
-                        .setOptions(
-                                UserAddOptions.newBuilder().setNoPassword(user.hash().isEmpty())));
+        return ProtoValue.encode(User.newBuilder()
+                .setName(ByteString.copyFromUtf8(name))
+                .setPassword(ByteString.copyFromUtf8(user.hash()))
+                .addAllRoles(user.roles())
+                .setOptions(
+                        UserAddOptions.newBuilder().setNoPassword(user.hash().isEmpty())));
     }
 
     static Bytes of(String name, List<Permission> permissions) {
@@ -57,14 +55,17 @@ final class AccountMessages {
         var user = ProtoValue.parse(User.parser(), value, "a user");
         checkName(name, user.getName());
         var hash = user.getPassword().toStringUtf8();
-        var hasPassword = !user.getOptions().getNoPassword() && BCRYPT.matcher(hash).matches();
+        var hasPassword =
+                !user.getOptions().getNoPassword() && BCRYPT.matcher(hash).matches();
         return new AuthUser(hasPassword ? hash : "", since, List.copyOf(user.getRolesList()));
     }
 
     static List<Permission> role(Bytes name, Bytes value) throws IOException {
         var role = ProtoValue.parse(Role.parser(), value, "a role");
         checkName(name, role.getName());
-        return role.getKeyPermissionList().stream().map(AccountMessages::permission).toList();
+        return role.getKeyPermissionList().stream()
+                .map(AccountMessages::permission)
+                .toList();
     }
 
     private static Permission permission(turtlelab.api.Permission stored) {
@@ -78,14 +79,10 @@ final class AccountMessages {
     /** Names are stored as strings, so two that are not valid UTF-8 could collide. */
     private static void checkName(Bytes name, ByteString stored) throws IOException {
         if (!bytes(stored).equals(name)) {
-            throw new CorruptBoltException(
-                    "the account " + name.utf8() + " is stored under a different name");
+            throw new CorruptBoltException("the account " + name.utf8() + " is stored under a different name");
         }
         if (!Bytes.utf8(name.utf8()).equals(name)) {
-            throw new IOException(
-                    "the name of the account "
-                            + name.utf8()
-                            + " is not valid UTF-8: delete it in etcd");
+            throw new IOException("the name of the account " + name.utf8() + " is not valid UTF-8: delete it in etcd");
         }
     }
 }

@@ -37,21 +37,21 @@ final class AuthBuckets {
         file.bucket(EtcdBucket.ROLES.bytes());
         for (var name : accounts.roleNames()) {
             file.entry(
-                    Bytes.utf8(name), AccountMessages.of(name, accounts.role(name).orElseThrow()));
+                    Bytes.utf8(name),
+                    AccountMessages.of(name, accounts.role(name).orElseThrow()));
         }
         file.bucket(EtcdBucket.USERS.bytes());
         for (var name : accounts.userNames()) {
             file.entry(
-                    Bytes.utf8(name), AccountMessages.of(name, accounts.user(name).orElseThrow()));
+                    Bytes.utf8(name),
+                    AccountMessages.of(name, accounts.user(name).orElseThrow()));
         }
     }
 
     /** The token revisions, which etcd's format cannot hold. */
     static Bytes logins(Accounts accounts) {
         var logins =
-                StoredLogins.newBuilder()
-                        .setAuthRevision(accounts.revision())
-                        .setDisabledAt(accounts.disabledAt());
+                StoredLogins.newBuilder().setAuthRevision(accounts.revision()).setDisabledAt(accounts.disabledAt());
         for (var name : accounts.userNames()) {
             logins.addUsersBuilder()
                     .setName(ByteString.copyFromUtf8(name))
@@ -87,8 +87,7 @@ final class AuthBuckets {
         var read = ProtoValue.parse(StoredLogins.parser(), stored, "the list of logins");
         var logins = read.getAuthRevision() == revision ? read : StoredLogins.getDefaultInstance();
         var since = new HashMap<Bytes, Long>();
-        logins.getUsersList()
-                .forEach(it -> since.put(ProtoValue.bytes(it.getName()), it.getSince()));
+        logins.getUsersList().forEach(it -> since.put(ProtoValue.bytes(it.getName()), it.getSince()));
         var rows = new AccountRows(sink);
         rows.header(enabled, revision, logins.getDisabledAt());
         for (var it : roles.entrySet()) {
@@ -96,8 +95,7 @@ final class AuthBuckets {
         }
         for (var it : users.entrySet()) {
             var name = it.getKey();
-            var user =
-                    AccountMessages.user(name, it.getValue(), since.getOrDefault(name, revision));
+            var user = AccountMessages.user(name, it.getValue(), since.getOrDefault(name, revision));
             rows.user(name.utf8(), user);
         }
     }

@@ -28,11 +28,10 @@ final class ClusterBuckets {
     static void writeAlarms(List<RaisedAlarm> alarms, BoltSink bucket) throws IOException {
         var entries = new TreeMap<Bytes, Bytes>();
         for (var it : alarms) {
-            var kind =
-                    switch (it.alarm()) {
-                        case NOSPACE -> AlarmType.NOSPACE;
-                        case CORRUPT -> AlarmType.CORRUPT;
-                    };
+            var kind = switch (it.alarm()) {
+                case NOSPACE -> AlarmType.NOSPACE;
+                case CORRUPT -> AlarmType.CORRUPT;
+            };
             var key = AlarmMember.newBuilder().setMemberID(it.member().value()).setAlarm(kind);
             entries.put(ProtoValue.encode(key), Bytes.EMPTY);
         }
@@ -46,8 +45,7 @@ final class ClusterBuckets {
             return Optional.empty();
         }
         return Optional.of(
-                ("member %s had the alarm CORRUPT: if this file is from that member, its data may"
-                                + " be corrupt")
+                ("member %s had the alarm CORRUPT: if this file is from that member, its data may" + " be corrupt")
                         .formatted(new MemberId(it.getMemberID())));
     }
 

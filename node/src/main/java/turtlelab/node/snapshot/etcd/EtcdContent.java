@@ -28,14 +28,13 @@ public final class EtcdContent implements BoltWriter.Content {
             List.of(KvTables.META, AccountRows.TABLE, MemberRecords.TABLE, AlarmStore.TABLE);
 
     /** All other tables go into our own bucket. */
-    private static final Set<String> TRANSLATED =
-            Set.of(
-                    KvTables.REVISIONS,
-                    KvTables.META,
-                    LeaseStore.TABLE,
-                    AccountRows.TABLE,
-                    MemberRecords.TABLE,
-                    AlarmStore.TABLE);
+    private static final Set<String> TRANSLATED = Set.of(
+            KvTables.REVISIONS,
+            KvTables.META,
+            LeaseStore.TABLE,
+            AccountRows.TABLE,
+            MemberRecords.TABLE,
+            AlarmStore.TABLE);
 
     private final StateSnapshotReader snapshot;
 
@@ -58,15 +57,11 @@ public final class EtcdContent implements BoltWriter.Content {
         }
     }
 
-    private void writeTo(ReplicatedState small, Membership membership, BoltSink file)
-            throws IOException {
+    private void writeTo(ReplicatedState small, Membership membership, BoltSink file) throws IOException {
         ClusterBuckets.writeAlarms(small.alarms(), in(EtcdBucket.ALARM, file));
         AuthBuckets.write(small.accounts(), file);
         ClusterBuckets.writeVersion(small.clusterVersion(), in(EtcdBucket.CLUSTER, file));
-        KeyBucket.write(
-                snapshot.entries(KvTables.REVISIONS),
-                small.kv().revision(),
-                in(EtcdBucket.KEY, file));
+        KeyBucket.write(snapshot.entries(KvTables.REVISIONS), small.kv().revision(), in(EtcdBucket.KEY, file));
         LeaseBucket.write(snapshot.entries(LeaseStore.TABLE), in(EtcdBucket.LEASE, file));
         ClusterBuckets.writeMembers(small.members(), in(EtcdBucket.MEMBERS, file));
         ClusterBuckets.writeRemoved(membership.removed(), in(EtcdBucket.REMOVED, file));
@@ -97,13 +92,9 @@ public final class EtcdContent implements BoltWriter.Content {
             }
         }
         var state = ReplicatedState.open(empty);
-        state.setMembers(
-                membership.peers().stream()
-                        .map(
-                                it ->
-                                        new MemberRecords.RaftMember(
-                                                it.id(), it.peerUrls(), it.learner()))
-                        .toList());
+        state.setMembers(membership.peers().stream()
+                .map(it -> new MemberRecords.RaftMember(it.id(), it.peerUrls(), it.learner()))
+                .toList());
         state.publish(snapshot.metadata().index());
         return state;
     }
@@ -112,8 +103,7 @@ public final class EtcdContent implements BoltWriter.Content {
         try {
             return MembershipCodec.decode(snapshot.metadata().membership());
         } catch (MalformedCommandException e) {
-            throw new IllegalStateException(
-                    "cannot decode the membership that this member just wrote", e);
+            throw new IllegalStateException("cannot decode the membership that this member just wrote", e);
         }
     }
 

@@ -35,8 +35,7 @@ final class KeyBucket {
      *
      * @param revision of the store, at least
      */
-    static void write(StorageTable.Entries versions, long revision, BoltSink bucket)
-            throws IOException {
+    static void write(StorageTable.Entries versions, long revision, BoltSink bucket) throws IOException {
         var newest = KvStore.FIRST_REVISION;
         while (versions.next()) {
             var version = Version.of(versions.key(), versions.value());
@@ -95,14 +94,13 @@ final class KeyBucket {
 
     private static KeyValue keyValue(long packed, Bytes value) throws IOException {
         var in = ProtoValue.parse(turtlelab.api.KeyValue.parser(), value, "a version of a key");
-        var it =
-                new KeyValue(
-                        bytes(in.getKey()),
-                        bytes(in.getValue()),
-                        in.getCreateRevision(),
-                        in.getModRevision(),
-                        in.getVersion(),
-                        in.getLease());
+        var it = new KeyValue(
+                bytes(in.getKey()),
+                bytes(in.getValue()),
+                in.getCreateRevision(),
+                in.getModRevision(),
+                in.getVersion(),
+                in.getLease());
         var main = PackedRevision.mainOf(packed);
         if (it.key().isEmpty() || !(PackedRevision.isDeletion(packed) || isPutAt(main, it))) {
             throw new CorruptBoltException("a change does not fit its revision " + main);

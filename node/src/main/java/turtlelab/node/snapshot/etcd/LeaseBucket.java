@@ -19,10 +19,9 @@ final class LeaseBucket {
 
     static void write(StorageTable.Entries leases, BoltSink bucket) throws IOException {
         while (leases.next()) {
-            var lease =
-                    StoredLease.newBuilder()
-                            .setId(leases.key().asByteBuffer().getLong())
-                            .setTtl(leases.value().asByteBuffer().getLong());
+            var lease = StoredLease.newBuilder()
+                    .setId(leases.key().asByteBuffer().getLong())
+                    .setTtl(leases.value().asByteBuffer().getLong());
             bucket.entry(leases.key(), ProtoValue.encode(lease));
         }
     }

@@ -33,8 +33,7 @@ final class TurtledBucket {
     static void write(StateSnapshotReader rest, Bytes logins, BoltSink bucket) throws IOException {
         var chunk = ByteBuffer.allocate(CHUNK_BYTES);
         for (long number = 0; rest.read(chunk.clear()) >= 0; number++) {
-            bucket.entry(
-                    Bytes.of(number), Bytes.wrap(Arrays.copyOf(chunk.array(), chunk.position())));
+            bucket.entry(Bytes.of(number), Bytes.wrap(Arrays.copyOf(chunk.array(), chunk.position())));
         }
         bucket.entry(LOGINS, logins);
     }

@@ -65,9 +65,8 @@ public final class AlarmStore {
                     Command.Compact _,
                     Command.GrantLease _,
                     Command.RevokeLease _,
-                    Command.ExpireLeases _ ->
-                    true;
-            case Command.Authenticated(_, var inner) -> isBlockedByCorruption(inner);
+                    Command.ExpireLeases _ -> true;
+            case Command.Authenticated(var _, var inner) -> isBlockedByCorruption(inner);
             case Command.V2 _,
                     Command.ChangeAccounts _,
                     Command.LogIn _,
@@ -75,8 +74,7 @@ public final class AlarmStore {
                     Command.PublishMember _,
                     Command.SetClusterVersion _,
                     Command.RaiseAlarm _,
-                    Command.DisarmAlarm _ ->
-                    false;
+                    Command.DisarmAlarm _ -> false;
         };
     }
 
@@ -86,11 +84,10 @@ public final class AlarmStore {
 
     @SuppressWarnings("EnumOrdinal") // the ordinal is the stored format, as the enum documents
     private static Bytes encode(RaisedAlarm alarm) {
-        return Bytes.wrap(
-                ByteBuffer.allocate(1 + Long.BYTES)
-                        .put((byte) alarm.alarm().ordinal())
-                        .putLong(alarm.member().value())
-                        .array());
+        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES)
+                .put((byte) alarm.alarm().ordinal())
+                .putLong(alarm.member().value())
+                .array());
     }
 
     @SuppressWarnings("EnumOrdinal") // the ordinal is the stored format, as the enum documents

@@ -20,7 +20,7 @@ public final class QuotaCost {
             case Command.Write(var operation) -> of(operation);
             case Command.WriteInTerm(var operation, var _) -> of(operation);
             case Command.GrantLease _ -> LEASE_BYTES;
-            case Command.Authenticated(_, var inner) -> of(inner);
+            case Command.Authenticated(var _, var inner) -> of(inner);
             case Command.Compact _,
                     Command.ChangeAccounts _,
                     Command.LogIn _,
@@ -31,21 +31,21 @@ public final class QuotaCost {
                     Command.PublishMember _,
                     Command.SetClusterVersion _,
                     Command.RaiseAlarm _,
-                    Command.DisarmAlarm _ ->
-                    0;
+                    Command.DisarmAlarm _ -> 0;
         };
     }
 
     /** Whether it grants a lease, which takes space without making a revision. */
     public static boolean isGrant(Command command) {
-        return command instanceof Command.Authenticated(_, var inner)
+        return command instanceof Command.Authenticated(var _, var inner)
                 ? isGrant(inner)
                 : command instanceof Command.GrantLease;
     }
 
     private static long of(Operation operation) {
         return switch (operation) {
-            case Operation.Put put -> KEY_VALUE_BYTES + put.key().length() + put.value().length();
+            case Operation.Put put ->
+                KEY_VALUE_BYTES + put.key().length() + put.value().length();
             case Operation.Delete _, Operation.Range _ -> 0;
             case Operation.Txn txn -> Math.max(of(txn.success()), of(txn.failure()));
         };

@@ -14,19 +14,12 @@ final class AccountRecords {
     private AccountRecords() {}
 
     static Bytes of(Accounts.Header header) {
-        return joined(
-                Stream.of(
-                        flag(header.enabled()),
-                        number(header.revision()),
-                        number(header.disabledAt())));
+        return joined(Stream.of(flag(header.enabled()), number(header.revision()), number(header.disabledAt())));
     }
 
     static Bytes of(AuthUser user) {
         var texts = Stream.concat(Stream.of(user.hash()), user.roles().stream());
-        return joined(
-                Stream.concat(
-                        Stream.of(number(user.since())),
-                        texts.map(it -> lengthPrefixed(Bytes.utf8(it)))));
+        return joined(Stream.concat(Stream.of(number(user.since())), texts.map(it -> lengthPrefixed(Bytes.utf8(it)))));
     }
 
     static Bytes of(List<Permission> role) {
@@ -58,9 +51,7 @@ final class AccountRecords {
     static List<Permission> role(ByteBuffer in) {
         var all = new ArrayList<Permission>();
         while (in.hasRemaining()) {
-            all.add(
-                    new Permission(
-                            new KeyRange(bytes(in), bytes(in)), in.get() != 0, in.get() != 0));
+            all.add(new Permission(new KeyRange(bytes(in), bytes(in)), in.get() != 0, in.get() != 0));
         }
         return List.copyOf(all);
     }

@@ -11,34 +11,30 @@ record AccountValidator(Accounts accounts) {
     Optional<Rejection> rejection(AccountChange change) {
         return switch (change) {
             case AccountChange.Enable() ->
-                    unless(isUser(ROOT), Rejection.NO_ROOT_USER)
-                            .or(() -> unless(hasRole(ROOT, ROOT), Rejection.NO_ROOT_ROLE));
+                unless(isUser(ROOT), Rejection.NO_ROOT_USER)
+                        .or(() -> unless(hasRole(ROOT, ROOT), Rejection.NO_ROOT_ROLE));
             case AccountChange.Disable() -> Optional.empty();
-            case AccountChange.AddUser(var user, _) ->
-                    unless(!user.isEmpty(), Rejection.USER_EMPTY)
-                            .or(() -> unless(!isUser(user), Rejection.USER_EXISTS));
+            case AccountChange.AddUser(var user, var _) ->
+                unless(!user.isEmpty(), Rejection.USER_EMPTY).or(() -> unless(!isUser(user), Rejection.USER_EXISTS));
             case AccountChange.DeleteUser(var user) ->
-                    locksOut(user.equals(ROOT)).or(() -> noUser(user));
-            case AccountChange.SetPassword(var user, _) -> noUser(user);
+                locksOut(user.equals(ROOT)).or(() -> noUser(user));
+            case AccountChange.SetPassword(var user, var _) -> noUser(user);
             case AccountChange.GrantRole(var user, var role) ->
-                    noUser(user).or(() -> role.equals(ROOT) ? Optional.empty() : noRole(role));
+                noUser(user).or(() -> role.equals(ROOT) ? Optional.empty() : noRole(role));
             case AccountChange.RevokeRole(var user, var role) ->
-                    locksOut(user.equals(ROOT) && role.equals(ROOT))
-                            .or(() -> noUser(user))
-                            .or(() -> unless(hasRole(user, role), Rejection.ROLE_NOT_GRANTED));
+                locksOut(user.equals(ROOT) && role.equals(ROOT))
+                        .or(() -> noUser(user))
+                        .or(() -> unless(hasRole(user, role), Rejection.ROLE_NOT_GRANTED));
             case AccountChange.AddRole(var role) ->
-                    unless(!role.isEmpty(), Rejection.ROLE_EMPTY)
-                            .or(() -> unless(accounts.role(role).isEmpty(), Rejection.ROLE_EXISTS));
+                unless(!role.isEmpty(), Rejection.ROLE_EMPTY)
+                        .or(() -> unless(accounts.role(role).isEmpty(), Rejection.ROLE_EXISTS));
             case AccountChange.DeleteRole(var role) ->
-                    locksOut(role.equals(ROOT)).or(() -> noRole(role));
-            case AccountChange.GrantPermission(var role, Permission(var range, _, _)) ->
-                    unless(
-                                    !range.key().isEmpty() && !range.isEmpty(),
-                                    Rejection.INVALID_AUTH_CHANGE)
-                            .or(() -> noRole(role));
+                locksOut(role.equals(ROOT)).or(() -> noRole(role));
+            case AccountChange.GrantPermission(var role, Permission(var range, var _, var _)) ->
+                unless(!range.key().isEmpty() && !range.isEmpty(), Rejection.INVALID_AUTH_CHANGE)
+                        .or(() -> noRole(role));
             case AccountChange.RevokePermission(var role, var range) ->
-                    noRole(role)
-                            .or(() -> unless(hasPermission(role, range), Rejection.NOT_PERMITTED));
+                noRole(role).or(() -> unless(hasPermission(role, range), Rejection.NOT_PERMITTED));
         };
     }
 
@@ -51,7 +47,8 @@ record AccountValidator(Accounts accounts) {
     }
 
     private boolean hasPermission(String role, KeyRange range) {
-        return accounts.role(role).orElseThrow().stream().anyMatch(it -> it.range().equals(range));
+        return accounts.role(role).orElseThrow().stream()
+                .anyMatch(it -> it.range().equals(range));
     }
 
     private Optional<Rejection> locksOut(boolean touchesRoot) {

@@ -44,11 +44,12 @@ public final class Accounts {
         this.header = header;
         this.users = Map.copyOf(users);
         this.roles = Map.copyOf(roles);
-        this.heapBytes =
-                users.entrySet().stream().mapToLong(it -> bytesOf(it.getKey(), it.getValue())).sum()
-                        + roles.entrySet().stream()
-                                .mapToLong(it -> bytesOf(it.getKey(), it.getValue()))
-                                .sum();
+        this.heapBytes = users.entrySet().stream()
+                        .mapToLong(it -> bytesOf(it.getKey(), it.getValue()))
+                        .sum()
+                + roles.entrySet().stream()
+                        .mapToLong(it -> bytesOf(it.getKey(), it.getValue()))
+                        .sum();
     }
 
     /** The estimated heap use. */
@@ -117,12 +118,11 @@ public final class Accounts {
     }
 
     private KeyRangeSet ranges(AuthUser user, Predicate<Permission> kind) {
-        var ranges =
-                user.roles().stream()
-                        .flatMap(it -> roles.getOrDefault(it, List.of()).stream())
-                        .filter(kind)
-                        .map(Permission::range)
-                        .toList();
+        var ranges = user.roles().stream()
+                .flatMap(it -> roles.getOrDefault(it, List.of()).stream())
+                .filter(kind)
+                .map(Permission::range)
+                .toList();
         cachedRanges += ranges.size();
         return new KeyRangeSet(ranges);
     }
@@ -130,7 +130,9 @@ public final class Accounts {
     private static long bytesOf(String name, AuthUser user) {
         return ACCOUNT_BYTES
                 + 2L * name.length()
-                + user.roles().stream().mapToLong(it -> ITEM_BYTES + 2L * it.length()).sum();
+                + user.roles().stream()
+                        .mapToLong(it -> ITEM_BYTES + 2L * it.length())
+                        .sum();
     }
 
     private static long bytesOf(String role, List<Permission> permissions) {
@@ -138,7 +140,8 @@ public final class Accounts {
                 + 2L * role.length()
                 + permissions.stream()
                         .map(Permission::range)
-                        .mapToLong(it -> (long) ITEM_BYTES + it.key().length() + it.end().length())
+                        .mapToLong(it ->
+                                (long) ITEM_BYTES + it.key().length() + it.end().length())
                         .sum();
     }
 }

@@ -57,13 +57,10 @@ public final class AuthStore {
     private Accounts.Header headerAfter(AccountChange change) {
         long next = header.revision() + 1;
         return switch (change) {
-            case AccountChange.Enable() ->
-                    new Accounts.Header(true, header.revision(), header.disabledAt());
-            case AccountChange.Disable() ->
-                    header.enabled() ? new Accounts.Header(false, next, next) : header;
+            case AccountChange.Enable() -> new Accounts.Header(true, header.revision(), header.disabledAt());
+            case AccountChange.Disable() -> header.enabled() ? new Accounts.Header(false, next, next) : header;
             case AccountChange.GrantRole(var name, var role)
-                    when user(name).roles().contains(role) ->
-                    header;
+            when user(name).roles().contains(role) -> header;
             default -> new Accounts.Header(header.enabled(), next, header.disabledAt());
         };
     }
@@ -72,22 +69,22 @@ public final class AuthStore {
         long next = header.revision() + 1;
         switch (change) {
             case AccountChange.Enable _, AccountChange.Disable _ -> {}
-            case AccountChange.AddUser(var name, var hash) ->
-                    put(name, new AuthUser(hash, next, List.of()));
+            case AccountChange.AddUser(var name, var hash) -> put(name, new AuthUser(hash, next, List.of()));
             case AccountChange.SetPassword(var name, var hash) ->
-                    put(
-                            name,
-                            new AuthUser(
-                                    user(name).hash().isEmpty() ? "" : hash,
-                                    next,
-                                    user(name).roles()));
+                put(
+                        name,
+                        new AuthUser(
+                                user(name).hash().isEmpty() ? "" : hash,
+                                next,
+                                user(name).roles()));
             case AccountChange.DeleteUser(var name) -> {
                 users.remove(name);
                 remove(Bytes.utf8(USER + name));
             }
-            case AccountChange.GrantRole(var name, var role) -> put(name, user(name).with(role));
+            case AccountChange.GrantRole(var name, var role) ->
+                put(name, user(name).with(role));
             case AccountChange.RevokeRole(var name, var role) ->
-                    put(name, user(name).without(role));
+                put(name, user(name).without(role));
             case AccountChange.AddRole(var role) -> put(role, Stream.empty());
             case AccountChange.DeleteRole(var role) -> {
                 roles.remove(role);
@@ -97,9 +94,8 @@ public final class AuthStore {
                         .forEach(it -> put(it, user(it).without(role)));
             }
             case AccountChange.GrantPermission(var role, var given) ->
-                    put(role, Stream.concat(without(role, given.range()), Stream.of(given)));
-            case AccountChange.RevokePermission(var role, var range) ->
-                    put(role, without(role, range));
+                put(role, Stream.concat(without(role, given.range()), Stream.of(given)));
+            case AccountChange.RevokePermission(var role, var range) -> put(role, without(role, range));
         }
     }
 
@@ -109,7 +105,8 @@ public final class AuthStore {
     }
 
     private Stream<Permission> without(String role, KeyRange range) {
-        return current.role(role).orElseThrow().stream().filter(it -> !it.range().equals(range));
+        return current.role(role).orElseThrow().stream()
+                .filter(it -> !it.range().equals(range));
     }
 
     private void put(String name, AuthUser user) {
@@ -120,8 +117,9 @@ public final class AuthStore {
         put(
                 ROLE,
                 role,
-                AccountRecords.of(
-                        permissions.sorted(Comparator.comparing(it -> it.range().key())).toList()));
+                AccountRecords.of(permissions
+                        .sorted(Comparator.comparing(it -> it.range().key()))
+                        .toList()));
     }
 
     /** Updates memory through the startup code path, so that it cannot diverge from the table. */

@@ -20,10 +20,12 @@ public record AuthUser(String hash, long since, List<String> roles) {
     }
 
     AuthUser with(String role) {
-        return new AuthUser(hash, since, Stream.concat(roles.stream(), Stream.of(role)).toList());
+        return new AuthUser(
+                hash, since, Stream.concat(roles.stream(), Stream.of(role)).toList());
     }
 
     AuthUser without(String role) {
-        return new AuthUser(hash, since, roles.stream().filter(it -> !it.equals(role)).toList());
+        return new AuthUser(
+                hash, since, roles.stream().filter(it -> !it.equals(role)).toList());
     }
 }

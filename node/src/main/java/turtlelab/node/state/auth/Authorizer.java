@@ -23,10 +23,9 @@ public record Authorizer(Accounts accounts, LeaseView leases) {
             case CERTIFICATE -> ofUser(authInfo.name(), required);
             case LOGIN -> ofLogin(authInfo, required);
             case JWT ->
-                    required instanceof RequiredPermission.Keys
-                                    && authInfo.revision() < accounts.revision()
-                            ? Optional.of(Rejection.OLD_AUTH_REVISION)
-                            : ofLogin(authInfo, required);
+                required instanceof RequiredPermission.Keys && authInfo.revision() < accounts.revision()
+                        ? Optional.of(Rejection.OLD_AUTH_REVISION)
+                        : ofLogin(authInfo, required);
         };
     }
 
@@ -57,7 +56,7 @@ public record Authorizer(Accounts accounts, LeaseView leases) {
             case RequiredPermission.Level level -> level != RequiredPermission.Level.ROOT;
             case RequiredPermission.OfLease(var id) -> covers(scope.writes(), leases.find(id));
             case RequiredPermission.AllLeases() ->
-                    leases.grantedFrom(0).stream().allMatch(it -> covers(scope.reads(), it));
+                leases.grantedFrom(0).stream().allMatch(it -> covers(scope.reads(), it));
             case RequiredPermission.BeUser(var wanted) -> wanted.equals(name);
             case RequiredPermission.HaveRole(var wanted) -> user.roles().contains(wanted);
         };
@@ -65,15 +64,15 @@ public record Authorizer(Accounts accounts, LeaseView leases) {
 
     private boolean allows(Accounts.Scope scope, Operation operation) {
         return switch (operation) {
-            case Operation.Range(var range, _) -> scope.reads().covers(range);
+            case Operation.Range(var range, var _) -> scope.reads().covers(range);
             case Operation.Delete(var range, var prevKv) -> mayWrite(scope, range, prevKv);
             case Operation.Put put ->
-                    mayWrite(scope, KeyRange.single(put.key()), put.prevKv())
-                            && covers(scope.writes(), leases.find(put.lease()));
+                mayWrite(scope, KeyRange.single(put.key()), put.prevKv())
+                        && covers(scope.writes(), leases.find(put.lease()));
             case Operation.Txn(var compares, var success, var failure) ->
-                    compares.stream().allMatch(it -> scope.reads().covers(it.range()))
-                            && allows(scope, success)
-                            && allows(scope, failure);
+                compares.stream().allMatch(it -> scope.reads().covers(it.range()))
+                        && allows(scope, success)
+                        && allows(scope, failure);
         };
     }
 
@@ -91,7 +90,6 @@ public record Authorizer(Accounts accounts, LeaseView leases) {
     }
 
     private static boolean covers(KeyRangeSet ranges, @Nullable Lease lease) {
-        return lease == null
-                || lease.keys().stream().map(KeyRange::single).allMatch(ranges::covers);
+        return lease == null || lease.keys().stream().map(KeyRange::single).allMatch(ranges::covers);
     }
 }

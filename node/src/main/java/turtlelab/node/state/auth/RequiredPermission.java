@@ -31,13 +31,12 @@ public sealed interface RequiredPermission {
     record HaveRole(String name) implements RequiredPermission {}
 
     static RequiredPermission reading(List<KeyRange> ranges) {
-        return new Keys(
-                new Operation.Txn(
-                        List.of(),
-                        ranges.stream()
-                                .<Operation>map(it -> new Operation.Range(it, RangeOptions.ALL))
-                                .toList(),
-                        List.of()));
+        return new Keys(new Operation.Txn(
+                List.of(),
+                ranges.stream()
+                        .<Operation>map(it -> new Operation.Range(it, RangeOptions.ALL))
+                        .toList(),
+                List.of()));
     }
 
     static RequiredPermission readingAndWriting(KeyRange range) {
@@ -50,7 +49,7 @@ public sealed interface RequiredPermission {
      */
     static RequiredPermission of(Command command) {
         return switch (command) {
-            case Command.Authenticated(_, var inner) -> of(inner);
+            case Command.Authenticated(var _, var inner) -> of(inner);
             case Command.Write(var operation) -> new Keys(operation);
             case Command.RevokeLease(var id) -> new OfLease(id);
             case Command.GrantLease _ -> Level.ANY_USER;
@@ -63,8 +62,7 @@ public sealed interface RequiredPermission {
                     Command.PublishMember _,
                     Command.SetClusterVersion _,
                     Command.RaiseAlarm _,
-                    Command.DisarmAlarm _ ->
-                    Level.ANYBODY;
+                    Command.DisarmAlarm _ -> Level.ANYBODY;
         };
     }
 }

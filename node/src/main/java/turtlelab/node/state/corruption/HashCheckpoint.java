@@ -22,8 +22,7 @@ public record HashCheckpoint(long index, long revision, long compacted, long lea
      * The entry that triggers a checkpoint. It disarms an alarm of no member, so it is a no-op that
      * versions without checkpoints also accept.
      */
-    public static final Command MARKER =
-            new Command.DisarmAlarm(new RaisedAlarm(new MemberId(-1), Alarm.CORRUPT));
+    public static final Command MARKER = new Command.DisarmAlarm(new RaisedAlarm(new MemberId(-1), Alarm.CORRUPT));
 
     /** A checksum of it all; reads the whole v2 tree. */
     public int sum() {

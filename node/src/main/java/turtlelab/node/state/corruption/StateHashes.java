@@ -19,12 +19,11 @@ public record StateHashes(int checkpoint, List<RevisionSpan.Hash> versions) {
     public static Optional<StateHashes> of(HashCheckpoint checkpoint, Request request, KvView kv) {
         return kv.revision() < checkpoint.revision()
                 ? Optional.empty()
-                : Optional.of(
-                        new StateHashes(
-                                checkpoint.sum(),
-                                request.spans().stream()
-                                        .map(span -> kv.sum(span, checkpoint.revision()))
-                                        .toList()));
+                : Optional.of(new StateHashes(
+                        checkpoint.sum(),
+                        request.spans().stream()
+                                .map(span -> kv.sum(span, checkpoint.revision()))
+                                .toList()));
     }
 
     /**

@@ -10,7 +10,8 @@ import turtlelab.node.base.DurationHistogram;
  */
 public interface LeaseView {
     /** Null when there is no such lease. */
-    @Nullable Lease find(long id);
+    @Nullable
+    Lease find(long id);
 
     /** The leases with at least this {@link Lease#number number}, in order. */
     Collection<Lease> grantedFrom(long number);

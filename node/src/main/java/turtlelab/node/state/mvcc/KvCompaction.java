@@ -24,8 +24,7 @@ final class KvCompaction {
     private final KeyIndex index;
     private final RevisionTable revisionTable;
     private final LongSupplier unsaved;
-    private final PriorityQueue<Run> obsolete =
-            new PriorityQueue<>(Comparator.comparingLong(Run::first));
+    private final PriorityQueue<Run> obsolete = new PriorityQueue<>(Comparator.comparingLong(Run::first));
     private long target;
     private Phase phase = Phase.REMOVING;
     private volatile boolean running;
@@ -116,9 +115,7 @@ final class KvCompaction {
     /** A step removes fewer versions if they are large, since their pages must be rewritten. */
     private void remove() {
         var limit = unsaved.getAsLong() + BYTES_PER_STEP;
-        for (int i = 0;
-                i < VERSIONS_PER_STEP && !obsolete.isEmpty() && unsaved.getAsLong() < limit;
-                i++) {
+        for (int i = 0; i < VERSIONS_PER_STEP && !obsolete.isEmpty() && unsaved.getAsLong() < limit; i++) {
             var run = obsolete.remove();
             revisionTable.remove(run.first());
             if (run.skip()) {

@@ -41,10 +41,7 @@ final class KvHasher {
      * etcd's hash. Of the versions up to the compacted revision, it covers only those that are
      * still current at the requested one, unless no key exists there.
      */
-    KvHash etcdHash(
-            long requested,
-            KvReader.Window window,
-            BiConsumer<Checksum, KvTables.Version> encoder) {
+    KvHash etcdHash(long requested, KvReader.Window window, BiConsumer<Checksum, KvTables.Version> encoder) {
         var rejection = window.rejection(requested);
         if (rejection.isPresent()) {
             return new KvHash.Refused(rejection.get());
@@ -61,8 +58,7 @@ final class KvHasher {
                         sum,
                         new KvTables.Version(
                                 packed,
-                                RevisionTable.decode(
-                                        packed, cursor.stored().asByteBuffer(), true)));
+                                RevisionTable.decode(packed, cursor.stored().asByteBuffer(), true)));
             }
         }
         return new KvHash.Hashed((int) sum.getValue(), revision, window.compacted());
@@ -95,8 +91,7 @@ final class KvHasher {
     RevisionSpan.Hash of(RevisionSpan span, long revision, long compacted) {
         var sum = new CRC32C();
         long read = 0;
-        for (var cursor = revisionTable.cursorFrom(span.from());
-                cursor.next() && cursor.main() <= revision; ) {
+        for (var cursor = revisionTable.cursorFrom(span.from()); cursor.next() && cursor.main() <= revision; ) {
             if (cursor.main() > compacted || isKept(cursor, compacted)) {
                 if (read >= span.maxBytes()) {
                     return new RevisionSpan.Hash((int) sum.getValue(), cursor.packed(), compacted);

@@ -89,9 +89,7 @@ final class KvReader {
             if (requested > revision) {
                 return Optional.of(Rejection.FUTURE_REVISION);
             }
-            return requested > 0 && requested < compacted
-                    ? Optional.of(Rejection.COMPACTED)
-                    : Optional.empty();
+            return requested > 0 && requested < compacted ? Optional.of(Rejection.COMPACTED) : Optional.empty();
         }
     }
 
@@ -130,9 +128,7 @@ final class KvReader {
             }
             long batchBytes = reserveBatch(positions.length);
             return new RangeScan.Open(
-                    selection.result(List.of()),
-                    () -> new VersionPrefetcher(positions, versions, batchBytes),
-                    pin);
+                    selection.result(List.of()), () -> new VersionPrefetcher(positions, versions, batchBytes), pin);
         } catch (TooLargeException _) {
             return new RangeScan.Refused(Rejection.ANSWER_TOO_LARGE);
         }
@@ -141,9 +137,7 @@ final class KvReader {
     /** A range of very many keys reads in larger batches, if other responses leave room. */
     private long reserveBatch(int keys) {
         long wanted = Math.min((long) keys * BATCH_BYTES_PER_KEY, bytesLeft / 2);
-        return wanted > MIN_BATCH_BYTES && budget.tryReserveSpare(wanted - MIN_BATCH_BYTES)
-                ? wanted
-                : MIN_BATCH_BYTES;
+        return wanted > MIN_BATCH_BYTES && budget.tryReserveSpare(wanted - MIN_BATCH_BYTES) ? wanted : MIN_BATCH_BYTES;
     }
 
     /** The packed revisions of a range's results, in their order. */
@@ -162,10 +156,7 @@ final class KvReader {
             var matches = new Matches(options.countOnly() ? 0 : limit);
             walk(range.range(), revision, matches);
             return new Selection(
-                    matches.positions(),
-                    matches.total,
-                    !options.countOnly() && matches.total > limit,
-                    window);
+                    matches.positions(), matches.total, !options.countOnly() && matches.total > limit, window);
         }
         var selector = new RangeSelector(options, this::load, bytesLeft);
         walk(range.range(), revision, selector);
@@ -194,7 +185,8 @@ final class KvReader {
     }
 
     /** The key's version now; null when it does not exist. */
-    @Nullable KeyValue current(Bytes key) {
+    @Nullable
+    KeyValue current(Bytes key) {
         var history = index.get(key);
         return history == null || !history.isLive() ? null : load(history.newest(), true);
     }
@@ -204,26 +196,20 @@ final class KvReader {
         var matches = new Matches(Long.MAX_VALUE);
         walk(compare.range(), window.revision, matches);
         if (matches.total == 0) {
-            return !(compare.operand() instanceof Compare.Operand.Value)
-                    && holds(compare, Missing.KEY);
+            return !(compare.operand() instanceof Compare.Operand.Value) && holds(compare, Missing.KEY);
         }
         var withValue = compare.operand() instanceof Compare.Operand.Value;
-        return Arrays.stream(matches.positions())
-                .allMatch(position -> holds(compare, load(position, withValue)));
+        return Arrays.stream(matches.positions()).allMatch(position -> holds(compare, load(position, withValue)));
     }
 
     private static boolean holds(Compare compare, KeyValue stored) {
-        var order =
-                switch (compare.operand()) {
-                    case Compare.Operand.Version(var version) ->
-                            Long.compare(stored.version(), version);
-                    case Compare.Operand.CreateRevision(var revision) ->
-                            Long.compare(stored.createRevision(), revision);
-                    case Compare.Operand.ModRevision(var revision) ->
-                            Long.compare(stored.modRevision(), revision);
-                    case Compare.Operand.Value(var value) -> stored.value().compareTo(value);
-                    case Compare.Operand.Lease(var lease) -> Long.compare(stored.lease(), lease);
-                };
+        var order = switch (compare.operand()) {
+            case Compare.Operand.Version(var version) -> Long.compare(stored.version(), version);
+            case Compare.Operand.CreateRevision(var revision) -> Long.compare(stored.createRevision(), revision);
+            case Compare.Operand.ModRevision(var revision) -> Long.compare(stored.modRevision(), revision);
+            case Compare.Operand.Value(var value) -> stored.value().compareTo(value);
+            case Compare.Operand.Lease(var lease) -> Long.compare(stored.lease(), lease);
+        };
         return switch (compare.relation()) {
             case EQUAL -> order == 0;
             case NOT_EQUAL -> order != 0;

@@ -14,9 +14,7 @@ public sealed interface KvResult {
     record Deleted(long count, List<KeyValue> previous, long revision) implements KvResult {}
 
     /** {@code count} ignores limit and revision filters, as etcd's does. */
-    record Ranged(List<KeyValue> keyValues, long count, boolean more, long revision)
-            implements KvResult {}
+    record Ranged(List<KeyValue> keyValues, long count, boolean more, long revision) implements KvResult {}
 
-    record TxnDone(boolean succeeded, List<KvResult> responses, long revision)
-            implements KvResult {}
+    record TxnDone(boolean succeeded, List<KvResult> responses, long revision) implements KvResult {}
 }

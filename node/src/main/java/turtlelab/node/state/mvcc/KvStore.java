@@ -70,11 +70,9 @@ public final class KvStore {
      * @param maxResponseBytes the limit on keys and values in one response
      * @param keyAllocator allocates memory for long keys
      */
-    public record Limits(
-            PartialFlush partialFlush, long maxResponseBytes, KeyAllocator keyAllocator) {
+    public record Limits(PartialFlush partialFlush, long maxResponseBytes, KeyAllocator keyAllocator) {
         /** No leases. */
-        public static final Limits NONE =
-                new Limits(PartialFlush.NONE, Long.MAX_VALUE, KeyAllocator.HEAP);
+        public static final Limits NONE = new Limits(PartialFlush.NONE, Long.MAX_VALUE, KeyAllocator.HEAP);
     }
 
     /** A lease lookup, and a listener for the keys attached to leases. Apply thread. */
@@ -219,23 +217,19 @@ public final class KvStore {
     /** One pass over all versions; gives the newest revision among them. */
     private long rebuildIndex() {
         var newest = new long[] {number(REVISION, FIRST_REVISION)};
-        revisionTable.scan(
-                (packed, version) -> {
-                    var generation =
-                            new KeyHistory.Generation(version.createRevision(), version.version());
-                    var history = index.get(version.key());
-                    index.put(
-                            version.key().raw(),
-                            history == null
-                                    ? KeyHistory.startingWith(packed, generation)
-                                    : history.with(packed, generation));
-                    if (PackedRevision.isDeletion(packed)) {
-                        leaseTracker.deleted(version.key());
-                    } else {
-                        leaseTracker.written(version.key(), version.lease());
-                    }
-                    newest[0] = Math.max(newest[0], version.modRevision());
-                });
+        revisionTable.scan((packed, version) -> {
+            var generation = new KeyHistory.Generation(version.createRevision(), version.version());
+            var history = index.get(version.key());
+            index.put(
+                    version.key().raw(),
+                    history == null ? KeyHistory.startingWith(packed, generation) : history.with(packed, generation));
+            if (PackedRevision.isDeletion(packed)) {
+                leaseTracker.deleted(version.key());
+            } else {
+                leaseTracker.written(version.key(), version.lease());
+            }
+            newest[0] = Math.max(newest[0], version.modRevision());
+        });
         return newest[0];
     }
 
@@ -264,8 +258,7 @@ public final class KvStore {
         }
     }
 
-    private static <T> @Nullable T attempt(
-            Function<KvReader.Window, T> reading, KvReader.Window window) {
+    private static <T> @Nullable T attempt(Function<KvReader.Window, T> reading, KvReader.Window window) {
         try {
             return reading.apply(window);
         } catch (KvReader.CompactedException _) {
@@ -314,11 +307,8 @@ public final class KvStore {
         public RangeScan scan(Operation.Range range, ResponseBudget budget) {
             return RangeScan.pinned(
                     storage.pin(),
-                    pin ->
-                            read(
-                                    window ->
-                                            new KvReader(sources, limits.maxResponseBytes, budget)
-                                                    .scan(range, window, pin)));
+                    pin -> read(
+                            window -> new KvReader(sources, limits.maxResponseBytes, budget).scan(range, window, pin)));
         }
 
         @Override
@@ -351,17 +341,15 @@ public final class KvStore {
             if (invalid.isPresent()) {
                 return new KvResponse.Refused(invalid.get());
             }
-            return read(
-                    window -> {
-                        var reader = new KvReader(sources, limits.maxResponseBytes, budget);
-                        var answer = respondAt(window, operation, reader);
-                        reader.counter().endStep();
-                        return answer;
-                    });
+            return read(window -> {
+                var reader = new KvReader(sources, limits.maxResponseBytes, budget);
+                var answer = respondAt(window, operation, reader);
+                reader.counter().endStep();
+                return answer;
+            });
         }
 
-        private static KvResponse respondAt(
-                KvReader.Window window, Operation operation, KvReader reader) {
+        private static KvResponse respondAt(KvReader.Window window, Operation operation, KvReader reader) {
             var plan = TxnPlan.of(List.of(operation), reader, window);
             var rejection = plan.checkRanges(window);
             if (rejection.isPresent()) {
@@ -373,7 +361,7 @@ public final class KvStore {
             try {
                 var result = plan.read(reader, window).getFirst();
                 return new KvResponse.Success(
-                        result instanceof KvResult.TxnDone(var succeeded, var responses, _)
+                        result instanceof KvResult.TxnDone(var succeeded, var responses, var _)
                                 ? new KvResult.TxnDone(succeeded, responses, window.revision())
                                 : result);
             } catch (KvReader.TooLargeException _) {

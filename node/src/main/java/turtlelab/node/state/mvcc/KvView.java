@@ -62,11 +62,9 @@ public interface KvView {
         if (!event.isDeletion() && event.kv().createRevision() == event.kv().modRevision()) {
             return event; // A transaction may have deleted the key first, in an earlier generation.
         }
-        var before =
-                new Operation.Range(
-                        KeyRange.single(event.kv().key()),
-                        RangeOptions.asOf(event.kv().modRevision() - 1));
-        return range(before) instanceof KvResponse.Success(KvResult.Ranged(var found, _, _, _))
+        var before = new Operation.Range(
+                KeyRange.single(event.kv().key()), RangeOptions.asOf(event.kv().modRevision() - 1));
+        return range(before) instanceof KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _))
                         && !found.isEmpty()
                 ? new Event(event.kv(), event.isDeletion(), found.getFirst())
                 : event;
@@ -90,7 +88,9 @@ public interface KvView {
 
         /** About how much memory it takes, in bytes. */
         public long estimatedSize() {
-            var before = previous == null ? 0 : previous.key().length() + previous.value().length();
+            var before = previous == null
+                    ? 0
+                    : previous.key().length() + previous.value().length();
             return OVERHEAD + kv.key().length() + kv.value().length() + before;
         }
     }

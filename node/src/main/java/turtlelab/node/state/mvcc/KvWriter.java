@@ -44,10 +44,9 @@ final class KvWriter {
 
     KvResponse run(Operation operation) {
         var plan = TxnPlan.of(List.of(operation), reader, before);
-        var rejection =
-                operation instanceof Operation.Put put
-                        ? missingLease(put).or(() -> missingKey(put))
-                        : checkPuts(plan).or(() -> checkRanges(plan));
+        var rejection = operation instanceof Operation.Put put
+                ? missingLease(put).or(() -> missingKey(put))
+                : checkPuts(plan).or(() -> checkRanges(plan));
         if (rejection.isPresent()) {
             return new KvResponse.Refused(rejection.get());
         }
@@ -63,7 +62,7 @@ final class KvWriter {
 
     /** A nested transaction's result has no revision; the outermost has the store's. */
     private KvResult withRevision(KvResult result) {
-        return result instanceof KvResult.TxnDone(var succeeded, var results, _)
+        return result instanceof KvResult.TxnDone(var succeeded, var results, var _)
                 ? new KvResult.TxnDone(succeeded, results, revision())
                 : result;
     }
@@ -71,13 +70,11 @@ final class KvWriter {
     /** Inside a transaction etcd reports a missing key before a missing lease. */
     private Optional<Rejection> checkPuts(TxnPlan plan) {
         for (var step : plan.steps()) {
-            var rejection =
-                    switch (step) {
-                        case TxnPlan.Single(Operation.Put put) ->
-                                missingKey(put).or(() -> missingLease(put));
-                        case TxnPlan.Single _ -> Optional.<Rejection>empty();
-                        case TxnPlan.Branch(_, var inner) -> checkPuts(inner);
-                    };
+            var rejection = switch (step) {
+                case TxnPlan.Single(Operation.Put put) -> missingKey(put).or(() -> missingLease(put));
+                case TxnPlan.Single _ -> Optional.<Rejection>empty();
+                case TxnPlan.Branch(var _, var inner) -> checkPuts(inner);
+            };
             if (rejection.isPresent()) {
                 return rejection;
             }
@@ -97,9 +94,7 @@ final class KvWriter {
         }
         counter.range();
         var history = index.get(put.key());
-        return history == null || !history.isLive()
-                ? Optional.of(Rejection.KEY_NOT_FOUND)
-                : Optional.empty();
+        return history == null || !history.isLive() ? Optional.of(Rejection.KEY_NOT_FOUND) : Optional.empty();
     }
 
     private static boolean keepsValueOrLease(Operation.Put put) {
@@ -117,7 +112,7 @@ final class KvWriter {
                     switch (step) {
                         case TxnPlan.Single(var operation) -> perform(operation);
                         case TxnPlan.Branch(var succeeded, var inner) ->
-                                new KvResult.TxnDone(succeeded, perform(inner), 0);
+                            new KvResult.TxnDone(succeeded, perform(inner), 0);
                     });
         }
         return results;
@@ -128,8 +123,7 @@ final class KvWriter {
             case Operation.Range range -> range(range);
             case Operation.Put put -> put(put);
             case Operation.Delete delete -> delete(delete);
-            case Operation.Txn _ ->
-                    throw new IllegalStateException("a transaction must be planned as a branch");
+            case Operation.Txn _ -> throw new IllegalStateException("a transaction must be planned as a branch");
         };
     }
 
@@ -150,20 +144,17 @@ final class KvWriter {
         var history = index.get(put.key());
         var previous = needsPrevious(put) ? reader.current(put.key()) : null;
         var main = before.revision() + 1;
-        var generation =
-                history == null || !history.isLive()
-                        ? new KeyHistory.Generation(main, 1)
-                        : new KeyHistory.Generation(
-                                history.generation().createRevision(),
-                                history.generation().version() + 1);
+        var generation = history == null || !history.isLive()
+                ? new KeyHistory.Generation(main, 1)
+                : new KeyHistory.Generation(
+                        history.generation().createRevision(),
+                        history.generation().version() + 1);
         var packed = PackedRevision.revision(main, changes, false);
         var version = written(put, previous, generation);
         revisionTable.appendPut(packed, version);
         index.put(
                 put.key().raw(),
-                history == null
-                        ? KeyHistory.startingWith(packed, generation)
-                        : history.with(packed, generation));
+                history == null ? KeyHistory.startingWith(packed, generation) : history.with(packed, generation));
         leaseTracker.written(put.key(), version.lease());
         changes++;
         var returnsPrevious = put.prevKv() && previous != null && reader.tryReserve(previous);
@@ -182,13 +173,11 @@ final class KvWriter {
         return keepsValueOrLease(put) || (put.prevKv() && reader.isResponding());
     }
 
-    private KeyValue written(
-            Operation.Put put, @Nullable KeyValue previous, KeyHistory.Generation generation) {
+    private KeyValue written(Operation.Put put, @Nullable KeyValue previous, KeyHistory.Generation generation) {
         var value = put.ignoreValue() && previous != null ? previous.value() : put.value();
         var lease = put.ignoreLease() && previous != null ? previous.lease() : put.lease();
         var main = before.revision() + 1;
-        return new KeyValue(
-                put.key(), value, generation.createRevision(), main, generation.version(), lease);
+        return new KeyValue(put.key(), value, generation.createRevision(), main, generation.version(), lease);
     }
 
     private KvResult delete(Operation.Delete delete) {

@@ -14,13 +14,7 @@ public sealed interface Operation {
      * @param ignoreValue keep the current value
      * @param ignoreLease keep the current lease
      */
-    record Put(
-            Bytes key,
-            Bytes value,
-            long lease,
-            boolean prevKv,
-            boolean ignoreValue,
-            boolean ignoreLease)
+    record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease)
             implements Operation {}
 
     /** Deletes the keys of a range. */
@@ -32,8 +26,7 @@ public sealed interface Operation {
     record Range(KeyRange range, RangeOptions options) implements Operation {}
 
     /** Compares, then one of two branches; branches may hold transactions. */
-    record Txn(List<Compare> compares, List<Operation> success, List<Operation> failure)
-            implements Operation {
+    record Txn(List<Compare> compares, List<Operation> success, List<Operation> failure) implements Operation {
         public Txn {
             compares = List.copyOf(compares);
             success = List.copyOf(success);

@@ -24,8 +24,7 @@ public final class OperationValidator {
      * A sentinel for a transaction operation of none of the four kinds, so that it is rejected in
      * order. Compared by identity; it never reaches the log.
      */
-    public static final Operation UNSET =
-            new Operation.Range(KeyRange.single(Bytes.EMPTY), RangeOptions.ALL);
+    public static final Operation UNSET = new Operation.Range(KeyRange.single(Bytes.EMPTY), RangeOptions.ALL);
 
     private OperationValidator() {}
 
@@ -38,8 +37,8 @@ public final class OperationValidator {
     public static Optional<Rejection> rejection(Operation operation, int maxTxnOps) {
         return switch (operation) {
             case Operation.Range _ when operation == UNSET -> Optional.of(Rejection.KEY_NOT_FOUND);
-            case Operation.Range(var range, _) -> needKey(range.key());
-            case Operation.Delete(var range, _) -> needKey(range.key());
+            case Operation.Range(var range, var _) -> needKey(range.key());
+            case Operation.Delete(var range, var _) -> needKey(range.key());
             case Operation.Put put -> rejection(put);
             case Operation.Txn txn -> shape(txn, maxTxnOps, MAX_DEPTH).or(() -> overlap(txn));
         };
@@ -52,9 +51,7 @@ public final class OperationValidator {
         if (put.ignoreValue() && !put.value().isEmpty()) {
             return Optional.of(Rejection.VALUE_PROVIDED);
         }
-        return put.ignoreLease() && put.lease() != 0
-                ? Optional.of(Rejection.LEASE_PROVIDED)
-                : Optional.empty();
+        return put.ignoreLease() && put.lease() != 0 ? Optional.of(Rejection.LEASE_PROVIDED) : Optional.empty();
     }
 
     private static Optional<Rejection> needKey(Bytes key) {
@@ -63,10 +60,9 @@ public final class OperationValidator {
 
     /** Checks sizes and single operations; nested transactions get the rest of the budget. */
     private static Optional<Rejection> shape(Operation.Txn txn, int budget, int depthLeft) {
-        var width =
-                Math.max(
-                        txn.compares().size(),
-                        Math.max(txn.success().size(), txn.failure().size()));
+        var width = Math.max(
+                txn.compares().size(),
+                Math.max(txn.success().size(), txn.failure().size()));
         if (width > budget || depthLeft == 0) {
             return Optional.of(Rejection.TOO_MANY_OPERATIONS);
         }
@@ -76,16 +72,14 @@ public final class OperationValidator {
             }
         }
         var rest = budget - width;
-        return shape(txn.success(), rest, depthLeft - 1)
-                .or(() -> shape(txn.failure(), rest, depthLeft - 1));
+        return shape(txn.success(), rest, depthLeft - 1).or(() -> shape(txn.failure(), rest, depthLeft - 1));
     }
 
     private static Optional<Rejection> shape(List<Operation> branch, int budget, int depthLeft) {
         for (var operation : branch) {
-            var rejection =
-                    operation instanceof Operation.Txn nested
-                            ? shape(nested, budget, depthLeft)
-                            : rejection(operation, budget);
+            var rejection = operation instanceof Operation.Txn nested
+                    ? shape(nested, budget, depthLeft)
+                    : rejection(operation, budget);
             if (rejection.isPresent()) {
                 return rejection;
             }
@@ -111,7 +105,7 @@ public final class OperationValidator {
         /** False when a key is put twice, or put and deleted. */
         boolean collect(List<Operation> branch) {
             for (var operation : branch) {
-                if (operation instanceof Operation.Delete(var range, _)) {
+                if (operation instanceof Operation.Delete(var range, var _)) {
                     deletes.add(range.key(), endOf(range));
                 }
             }

@@ -31,8 +31,7 @@ public record RangeOptions(
 
     /** Everything as it was at a revision, in key order. */
     public static RangeOptions asOf(long revision) {
-        return new RangeOptions(
-                revision, 0, SortOrder.NONE, SortTarget.KEY, false, false, 0, 0, 0, 0);
+        return new RangeOptions(revision, 0, SortOrder.NONE, SortTarget.KEY, false, false, 0, 0, 0, 0);
     }
 
     public boolean isSortedOrFiltered() {

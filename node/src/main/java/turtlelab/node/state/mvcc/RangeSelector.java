@@ -57,7 +57,11 @@ final class RangeSelector implements KvReader.KeyVisitor {
      * @param value set if sorted by value and within the memory limit
      */
     private record Candidate(
-            long position, long rank, long number, long bytes, @Nullable Bytes value) {}
+            long position,
+            long rank,
+            long number,
+            long bytes,
+            @Nullable Bytes value) {}
 
     /** Whether the range needs sorting or filtering. */
     static boolean isNeededFor(RangeOptions options) {
@@ -68,10 +72,7 @@ final class RangeSelector implements KvReader.KeyVisitor {
     public void visit(KeyHistory history, long position) {
         found++;
         if (passesMod(PackedRevision.mainOf(position))) {
-            var generation =
-                    needsGeneration()
-                            ? generation(history, position)
-                            : KeyHistory.Generation.DELETED;
+            var generation = needsGeneration() ? generation(history, position) : KeyHistory.Generation.DELETED;
             if (passesCreate(generation.createRevision())) {
                 passed++;
                 consider(position, generation);
@@ -119,14 +120,13 @@ final class RangeSelector implements KvReader.KeyVisitor {
     }
 
     private Candidate candidate(long position, KeyHistory.Generation generation) {
-        var rank =
-                switch (options.target()) {
-                    case KEY -> found;
-                    case VERSION -> generation.version();
-                    case CREATE -> generation.createRevision();
-                    case MOD -> PackedRevision.mainOf(position);
-                    case VALUE -> 0;
-                };
+        var rank = switch (options.target()) {
+            case KEY -> found;
+            case VERSION -> generation.version();
+            case CREATE -> generation.createRevision();
+            case MOD -> PackedRevision.mainOf(position);
+            case VALUE -> 0;
+        };
         if (options.target() != RangeOptions.SortTarget.VALUE) {
             return new Candidate(position, rank, found, KvReader.OVERHEAD, null);
         }
@@ -175,16 +175,14 @@ final class RangeSelector implements KvReader.KeyVisitor {
 
     /** Keys arrive in key order; other targets sort ascending by default. */
     private static boolean isSorted(RangeOptions options) {
-        return options.target() != RangeOptions.SortTarget.KEY
-                || options.order() == RangeOptions.SortOrder.DESCENDING;
+        return options.target() != RangeOptions.SortTarget.KEY || options.order() == RangeOptions.SortOrder.DESCENDING;
     }
 
     /** The best first; ties stay in the order of the keys. */
     private Comparator<Candidate> order() {
-        Comparator<Candidate> ascending =
-                options.target() == RangeOptions.SortTarget.VALUE
-                        ? Comparator.comparing(this::value)
-                        : Comparator.comparingLong(Candidate::rank);
+        Comparator<Candidate> ascending = options.target() == RangeOptions.SortTarget.VALUE
+                ? Comparator.comparing(this::value)
+                : Comparator.comparingLong(Candidate::rank);
         var descending = options.order() == RangeOptions.SortOrder.DESCENDING;
         return (descending ? ascending.reversed() : ascending).thenComparingLong(Candidate::number);
     }

@@ -60,11 +60,10 @@ final class RevisionTable {
     static Bytes put(KeyValue keyValue) {
         var key = keyValue.key();
         var value = keyValue.value();
-        var numbers =
-                varBytes(key.length())
-                        + varBytes(keyValue.createRevision())
-                        + varBytes(keyValue.version())
-                        + varBytes(keyValue.lease());
+        var numbers = varBytes(key.length())
+                + varBytes(keyValue.createRevision())
+                + varBytes(keyValue.version())
+                + varBytes(keyValue.lease());
         var buffer = ByteBuffer.allocate(1 + numbers + key.length() + value.length());
         buffer.put(PUT);
         putVar(buffer, key.length());
@@ -76,7 +75,8 @@ final class RevisionTable {
     }
 
     static Bytes deletion(Bytes key) {
-        var buffer = ByteBuffer.allocate(1 + varBytes(key.length()) + key.length()).put(DELETION);
+        var buffer =
+                ByteBuffer.allocate(1 + varBytes(key.length()) + key.length()).put(DELETION);
         putVar(buffer, key.length());
         return Bytes.wrap(buffer.put(key.raw()).array());
     }
@@ -84,12 +84,8 @@ final class RevisionTable {
     private void append(long packed, Bytes version) {
         table.put(tableKey(packed), version);
         if (storage.uncommittedBytes() >= MAX_UNFLUSHED_BYTES) {
-            partialFlush.write(
-                    new UnfinishedChange(
-                            name,
-                            tableKey(
-                                    PackedRevision.revision(
-                                            PackedRevision.mainOf(packed), 0, false))));
+            partialFlush.write(new UnfinishedChange(
+                    name, tableKey(PackedRevision.revision(PackedRevision.mainOf(packed), 0, false))));
         }
     }
 
@@ -98,7 +94,8 @@ final class RevisionTable {
     }
 
     /** The version at a packed revision, optionally without its value; null if it is absent. */
-    @Nullable KeyValue load(long packed, boolean withValue) {
+    @Nullable
+    KeyValue load(long packed, boolean withValue) {
         var stored = table.get(tableKey(packed));
         return stored == null ? null : decode(packed, stored.asByteBuffer(), withValue);
     }
@@ -146,8 +143,7 @@ final class RevisionTable {
         while (cursor.next() && cursor.main() <= last) {
             if (keyFilter.test(cursor.key())) {
                 var version = decode(cursor.packed(), cursor.stored().asByteBuffer(), true);
-                var event =
-                        new KvView.Event(version, PackedRevision.isDeletion(cursor.packed()), null);
+                var event = new KvView.Event(version, PackedRevision.isDeletion(cursor.packed()), null);
                 events.add(event);
                 size += event.estimatedSize();
                 last = size > BATCH_BYTES ? cursor.main() : last;

@@ -20,10 +20,7 @@ record TxnPlan(List<Step> steps) {
     static TxnPlan of(List<Operation> operations, KvReader reader, KvReader.Window window) {
         var steps = new ArrayList<Step>(operations.size());
         for (var operation : operations) {
-            steps.add(
-                    operation instanceof Operation.Txn txn
-                            ? branch(txn, reader, window)
-                            : new Single(operation));
+            steps.add(operation instanceof Operation.Txn txn ? branch(txn, reader, window) : new Single(operation));
         }
         return new TxnPlan(steps);
     }
@@ -36,15 +33,14 @@ record TxnPlan(List<Step> steps) {
     /** Rejects the whole request if a range on the path is at a future or compacted revision. */
     Optional<Rejection> checkRanges(KvReader.Window window) {
         for (var step : steps) {
-            var rejection =
-                    switch (step) {
-                        case Single(Operation.Range(_, var options)) ->
-                                options.revision() == RangeOptions.BEFORE_HISTORY
-                                        ? Optional.of(Rejection.COMPACTED)
-                                        : window.rejection(options.revision());
-                        case Single _ -> Optional.<Rejection>empty();
-                        case Branch(_, var inner) -> inner.checkRanges(window);
-                    };
+            var rejection = switch (step) {
+                case Single(Operation.Range(var _, var options)) ->
+                    options.revision() == RangeOptions.BEFORE_HISTORY
+                            ? Optional.of(Rejection.COMPACTED)
+                            : window.rejection(options.revision());
+                case Single _ -> Optional.<Rejection>empty();
+                case Branch(var _, var inner) -> inner.checkRanges(window);
+            };
             if (rejection.isPresent()) {
                 return rejection;
             }
@@ -62,10 +58,9 @@ record TxnPlan(List<Step> steps) {
                             reader.counter().range();
                             yield reader.range(range, window);
                         }
-                        case Single _ ->
-                                throw new IllegalArgumentException("not a read-only transaction");
+                        case Single _ -> throw new IllegalArgumentException("not a read-only transaction");
                         case Branch(var succeeded, var inner) ->
-                                new KvResult.TxnDone(succeeded, inner.read(reader, window), 0);
+                            new KvResult.TxnDone(succeeded, inner.read(reader, window), 0);
                     });
         }
         return results;

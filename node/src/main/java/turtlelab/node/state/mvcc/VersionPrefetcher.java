@@ -84,8 +84,7 @@ final class VersionPrefetcher implements Iterator<KeyValue> {
     }
 
     private long[] sortedCopy(int from, long count) {
-        var copy =
-                Arrays.copyOfRange(positions, from, (int) Math.min(positions.length, from + count));
+        var copy = Arrays.copyOfRange(positions, from, (int) Math.min(positions.length, from + count));
         Arrays.sort(copy);
         return copy;
     }

@@ -73,12 +73,10 @@ public sealed interface V2Command {
     record Condition(@Nullable String value, long index) {
         /** The failed parts in etcd's format, {@code [given != actual]}; empty if all hold. */
         public String mismatch(String actualValue, long actualIndex) {
-            var byValue =
-                    value == null || value.equals(actualValue) ? "" : part(value, actualValue);
-            var byIndex =
-                    index == 0 || index == actualIndex
-                            ? ""
-                            : part(Long.toUnsignedString(index), Long.toString(actualIndex));
+            var byValue = value == null || value.equals(actualValue) ? "" : part(value, actualValue);
+            var byIndex = index == 0 || index == actualIndex
+                    ? ""
+                    : part(Long.toUnsignedString(index), Long.toString(actualIndex));
             return (byValue + " " + byIndex).strip();
         }
 

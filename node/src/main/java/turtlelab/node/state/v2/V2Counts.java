@@ -31,7 +31,7 @@ public final class V2Counts {
         switch (result) {
             case V2Result.Event event -> successes.merge(event.action(), 1L, Long::sum);
             case V2Result.Expired expired ->
-                    successes.merge(V2Action.EXPIRE, (long) expired.events().size(), Long::sum);
+                successes.merge(V2Action.EXPIRE, (long) expired.events().size(), Long::sum);
             case V2Result.Error _ -> failures.merge(actionOf(command), 1L, Long::sum);
         }
     }

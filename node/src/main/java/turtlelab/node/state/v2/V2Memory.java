@@ -21,7 +21,7 @@ public final class V2Memory {
             case V2Command.Create(var path, var content) -> ofWrite(path, content);
             case V2Command.CreateInOrder(var path, var content) -> ofWrite(path + "/", content);
             case V2Command.Update(var path, var content) -> ofWrite(path, content);
-            case V2Command.CompareAndSwap(var path, _, var content) -> ofWrite(path, content);
+            case V2Command.CompareAndSwap(var path, var _, var content) -> ofWrite(path, content);
             case V2Command.Delete _, V2Command.CompareAndDelete _, V2Command.Expire _ -> 0;
         };
     }

@@ -14,8 +14,7 @@ public sealed interface V2Result {
      * @param previous the node before the change; null when there was none
      * @param refresh a change of the expiration only, which wakes no watcher
      */
-    record Event(V2Action action, Node node, @Nullable Node previous, boolean refresh, long index)
-            implements V2Result {
+    record Event(V2Action action, Node node, @Nullable Node previous, boolean refresh, long index) implements V2Result {
         /** Whether a key was created, for which etcd returns 201. */
         public boolean created() {
             return action == V2Action.CREATE || (action == V2Action.SET && previous == null);

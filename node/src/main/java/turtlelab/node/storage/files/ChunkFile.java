@@ -28,10 +28,7 @@ public final class ChunkFile extends DeterministicFileStore {
         this.file = file;
         this.slots = new SuperblockSlots(file);
         var superblock = slots.find();
-        var isEmpty =
-                superblock == null
-                        ? file.size() <= SuperblockSlots.BYTES
-                        : superblock.version() == 0;
+        var isEmpty = superblock == null ? file.size() <= SuperblockSlots.BYTES : superblock.version() == 0;
         this.found = isEmpty ? null : superblock;
         init(name, false);
         if (isEmpty) {
@@ -132,10 +129,7 @@ public final class ChunkFile extends DeterministicFileStore {
         setSize(size);
         if (found != null && lastChunkVersion() != found.version()) {
             // MVStore would go on with an empty store, and the next sync would truncate the file.
-            throw damaged(
-                    "the newest commit, at offset "
-                            + found.block() * Superblock.BLOCK
-                            + ", is unreadable");
+            throw damaged("the newest commit, at offset " + found.block() * Superblock.BLOCK + ", is unreadable");
         }
     }
 

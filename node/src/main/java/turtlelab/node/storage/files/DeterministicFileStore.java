@@ -54,8 +54,7 @@ abstract class DeterministicFileStore extends RandomAccessStore {
             sync();
         }
         var vacated = new ArrayList<Superblock.Extent>();
-        store.executeFilestoreOperation(
-                () -> vacated.addAll(moveToFront(write / Superblock.BLOCK)));
+        store.executeFilestoreOperation(() -> vacated.addAll(moveToFront(write / Superblock.BLOCK)));
         if (!vacated.isEmpty()) {
             commit();
             sync();

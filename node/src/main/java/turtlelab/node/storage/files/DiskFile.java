@@ -88,42 +88,38 @@ final class DiskFile implements StateFile {
 
     @Override
     public void read(long position, ByteBuffer into) throws IOException {
-        use(
-                handle -> {
-                    handle.seek(position);
-                    var start = into.arrayOffset() + into.position();
-                    handle.readFully(into.array(), start, into.remaining());
-                    return into.position(into.limit());
-                });
+        use(handle -> {
+            handle.seek(position);
+            var start = into.arrayOffset() + into.position();
+            handle.readFully(into.array(), start, into.remaining());
+            return into.position(into.limit());
+        });
     }
 
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
-        use(
-                handle -> {
-                    handle.seek(position);
-                    var start = bytes.arrayOffset() + bytes.position();
-                    handle.write(bytes.array(), start, bytes.remaining());
-                    return bytes.position(bytes.limit());
-                });
+        use(handle -> {
+            handle.seek(position);
+            var start = bytes.arrayOffset() + bytes.position();
+            handle.write(bytes.array(), start, bytes.remaining());
+            return bytes.position(bytes.limit());
+        });
     }
 
     @Override
     public void truncate(long size) throws IOException {
-        use(
-                handle -> {
-                    handle.setLength(size);
-                    return handle;
-                });
+        use(handle -> {
+            handle.setLength(size);
+            return handle;
+        });
     }
 
     @Override
     public void sync() throws IOException {
-        use(
-                handle -> {
-                    lock.force(true);
-                    return handle;
-                });
+        use(handle -> {
+            lock.force(true);
+            return handle;
+        });
     }
 
     @Override

@@ -28,10 +28,7 @@ public record DiskFolder(Path path) implements StateFolder {
     public StateFile open(String name) throws IOException {
         var file = path.resolve(name);
         try {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (FileAlreadyExistsException _) {
             // the usual case
         }

@@ -114,10 +114,9 @@ record Superblock(long version, int chunk, long block, List<Extent> unsynced) {
         if (count < 0 || count > maxExtents(slot.limit() - from)) {
             return null;
         }
-        var unsynced =
-                Stream.generate(() -> new Extent(slot.getInt(), slot.getInt(), slot.getInt()))
-                        .limit(count)
-                        .toList();
+        var unsynced = Stream.generate(() -> new Extent(slot.getInt(), slot.getInt(), slot.getInt()))
+                .limit(count)
+                .toList();
         var sum = sum(slot.duplicate().flip().position(from));
         return slot.getInt() == sum ? new Superblock(version, chunk, block, unsynced) : null;
     }

@@ -36,15 +36,17 @@ final class SuperblockSlots {
     }
 
     /** The newest intact commit; null for a file without superblocks. */
-    @Nullable Superblock find() throws IOException {
+    @Nullable
+    Superblock find() throws IOException {
         var blocks = ByteBuffer.allocate(BYTES);
         file.read(0, blocks.limit((int) Math.min(BYTES, file.size())));
         blocks.clear();
-        var synced = Stream.of(0, 1).map(i -> at(blocks, i * Superblock.BLOCK, SECTOR)).toList();
-        var hints =
-                Stream.of(0, 1)
-                        .map(i -> at(blocks, i * Superblock.BLOCK + HINT_OFFSET, HINT_OFFSET))
-                        .toList();
+        var synced = Stream.of(0, 1)
+                .map(i -> at(blocks, i * Superblock.BLOCK, SECTOR))
+                .toList();
+        var hints = Stream.of(0, 1)
+                .map(i -> at(blocks, i * Superblock.BLOCK + HINT_OFFSET, HINT_OFFSET))
+                .toList();
         durable = newer(synced.getFirst(), synced.getLast());
         nextSlot = durable != null && durable.equals(synced.getFirst()) ? 1 : 0;
         var found = durable;
@@ -81,8 +83,7 @@ final class SuperblockSlots {
     }
 
     /** The first wins a tie. */
-    private static @Nullable Superblock newer(
-            @Nullable Superblock one, @Nullable Superblock other) {
+    private static @Nullable Superblock newer(@Nullable Superblock one, @Nullable Superblock other) {
         if (one == null || other == null) {
             return one == null ? other : one;
         }

@@ -25,17 +25,15 @@ final class HashJson {
     static Optional<Hashed> read(String text) {
         try {
             var object = JSON.readTree(text);
-            var complete =
-                    object != null
-                            && object.path("hash").canConvertToLong()
-                            && object.path("hash_revision").canConvertToLong()
-                            && object.path("compact_revision").canConvertToLong();
+            var complete = object != null
+                    && object.path("hash").canConvertToLong()
+                    && object.path("hash_revision").canConvertToLong()
+                    && object.path("compact_revision").canConvertToLong();
             return complete
-                    ? Optional.of(
-                            new Hashed(
-                                    (int) object.path("hash").asLong(),
-                                    object.path("hash_revision").asLong(),
-                                    object.path("compact_revision").asLong()))
+                    ? Optional.of(new Hashed(
+                            (int) object.path("hash").asLong(),
+                            object.path("hash_revision").asLong(),
+                            object.path("compact_revision").asLong()))
                     : Optional.empty();
         } catch (JsonProcessingException _) {
             return Optional.empty();

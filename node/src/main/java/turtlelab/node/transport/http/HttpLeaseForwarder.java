@@ -28,18 +28,12 @@ public final class HttpLeaseForwarder implements LeaseForwarder {
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
-            MemberInfo leader, List<Long> leases) {
-        return post(
-                leader,
-                PeerRoutes.KEEPALIVES,
-                LeaseTextCodec.ids(leases),
-                LeaseTextCodec::readResults);
+    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(MemberInfo leader, List<Long> leases) {
+        return post(leader, PeerRoutes.KEEPALIVES, LeaseTextCodec.ids(leases), LeaseTextCodec::readResults);
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-            MemberInfo leader, TimeToLiveRequest query) {
+    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(MemberInfo leader, TimeToLiveRequest query) {
         return post(
                 leader,
                 "/leases/internal",
@@ -48,22 +42,16 @@ public final class HttpLeaseForwarder implements LeaseForwarder {
     }
 
     private CompletableFuture<Optional<List<LeaseResult>>> post(
-            MemberInfo leader,
-            String path,
-            String body,
-            Function<String, Optional<List<LeaseResult>>> read) {
+            MemberInfo leader, String path, String body, Function<String, Optional<List<LeaseResult>>> read) {
         var request = PeerRequest.post(leader.peerUrls().getFirst() + path, body, requestTimeout);
-        return PeerRequest.inBackground(
-                () -> {
-                    try {
-                        var response = request.call(tls);
-                        return response.status() == 200
-                                ? read.apply(response.body())
-                                : Optional.empty();
-                    } catch (IOException e) {
-                        LOG.debug("no response from {} ({})", request.url(), PeerErrors.of(e));
-                        return Optional.empty();
-                    }
-                });
+        return PeerRequest.inBackground(() -> {
+            try {
+                var response = request.call(tls);
+                return response.status() == 200 ? read.apply(response.body()) : Optional.empty();
+            } catch (IOException e) {
+                LOG.debug("no response from {} ({})", request.url(), PeerErrors.of(e));
+                return Optional.empty();
+            }
+        });
     }
 }

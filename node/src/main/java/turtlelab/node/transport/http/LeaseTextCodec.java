@@ -69,9 +69,9 @@ final class LeaseTextCodec {
     /** Encodes one result with its keys. */
     static String result(LeaseResult result) {
         var text = new StringBuilder(line(result)).append('\n');
-        if (result instanceof LeaseResult.Alive(_, _, var keys)) {
-            keys.forEach(
-                    key -> text.append(Base64.getEncoder().encodeToString(key.raw())).append('\n'));
+        if (result instanceof LeaseResult.Alive(var _, var _, var keys)) {
+            keys.forEach(key ->
+                    text.append(Base64.getEncoder().encodeToString(key.raw())).append('\n'));
         }
         return text.toString();
     }
@@ -89,11 +89,10 @@ final class LeaseTextCodec {
 
     private static String line(LeaseResult result) {
         return switch (result) {
-            case LeaseResult.Alive(var left, var granted, _) -> left + " " + granted;
+            case LeaseResult.Alive(var left, var granted, var _) -> left + " " + granted;
             case LeaseResult.NotFound _ -> GONE;
             case LeaseResult.Failed _, LeaseResult.TimedOut _ ->
-                    throw new IllegalArgumentException(
-                            "not a result that a leader returns: " + result);
+                throw new IllegalArgumentException("not a result that a leader returns: " + result);
         };
     }
 
@@ -108,6 +107,8 @@ final class LeaseTextCodec {
         return new LeaseResult.Alive(
                 Long.parseLong(fields[0]),
                 Long.parseLong(fields[1]),
-                keys.stream().map(key -> Bytes.wrap(Base64.getDecoder().decode(key))).toList());
+                keys.stream()
+                        .map(key -> Bytes.wrap(Base64.getDecoder().decode(key)))
+                        .toList());
     }
 }

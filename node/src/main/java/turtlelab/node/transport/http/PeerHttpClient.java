@@ -24,8 +24,7 @@ import turtlelab.node.tls.PortTls;
 import turtlelab.node.transport.PeerErrors;
 
 /** An HTTP client for other members' peer ports. Each call runs on its own virtual thread. */
-public final class PeerHttpClient
-        implements RemoteCluster, PromotionForwarder, PeerHashClient, StateHashClient {
+public final class PeerHttpClient implements RemoteCluster, PromotionForwarder, PeerHashClient, StateHashClient {
     private static final Logger LOG = LoggerFactory.getLogger(PeerHttpClient.class);
 
     /** For a member that listens but is busy; a closed port fails at once. */
@@ -44,17 +43,9 @@ public final class PeerHttpClient
     @Override
     public Optional<ClusterInfo> fetchFirst(List<HttpUrl> peers) {
         var first = new CompletableFuture<Optional<ClusterInfo>>();
-        var all =
-                peers.stream()
-                        .map(
-                                peer ->
-                                        fetchFirst(peer)
-                                                .thenAccept(
-                                                        result ->
-                                                                completeIfPresent(first, result)));
-        var _ =
-                CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-                        .whenComplete((_, bug) -> end(first, bug));
+        var all = peers.stream().map(peer -> fetchFirst(peer).thenAccept(result -> completeIfPresent(first, result)));
+        var _ = CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                .whenComplete((_, bug) -> end(first, bug));
         return first.join();
     }
 
@@ -64,8 +55,7 @@ public final class PeerHttpClient
         return futures.stream().flatMap(response -> response.join().stream()).toList();
     }
 
-    private static void end(
-            CompletableFuture<Optional<ClusterInfo>> first, @Nullable Throwable bug) {
+    private static void end(CompletableFuture<Optional<ClusterInfo>> first, @Nullable Throwable bug) {
         if (bug == null) {
             first.complete(Optional.empty());
         } else {
@@ -84,69 +74,59 @@ public final class PeerHttpClient
     public CompletableFuture<Reply> promote(MemberInfo leader, MemberId learner) {
         var path = "/members/promote/" + Long.toUnsignedString(learner.value());
         var url = leader.peerUrls().getFirst() + path;
-        return PeerRequest.inBackground(
-                () -> {
-                    try {
-                        return reply(PeerRequest.post(url, "", requestTimeout).call(tls));
-                    } catch (IOException e) {
-                        LOG.warn("the leader did not answer {} ({})", url, PeerErrors.of(e));
-                        return new Reply(false, Optional.empty());
-                    }
-                });
+        return PeerRequest.inBackground(() -> {
+            try {
+                return reply(PeerRequest.post(url, "", requestTimeout).call(tls));
+            } catch (IOException e) {
+                LOG.warn("the leader did not answer {} ({})", url, PeerErrors.of(e));
+                return new Reply(false, Optional.empty());
+            }
+        });
     }
 
     @Override
     public CompletableFuture<Optional<KvHash.Hashed>> kvHash(MemberInfo member, long revision) {
         var url = member.peerUrls().getFirst() + "/members/hashkv?revision=" + revision;
-        return PeerRequest.inBackground(
-                () -> {
-                    try {
-                        var response = PeerRequest.get(url, HASH_TIMEOUT).call(tls);
-                        return response.status() == 200
-                                ? HashJson.read(response.body())
-                                : Optional.<KvHash.Hashed>empty();
-                    } catch (IOException e) {
-                        LOG.info("no checksum from {} ({})", url, PeerErrors.of(e));
-                        return Optional.<KvHash.Hashed>empty();
-                    }
-                });
+        return PeerRequest.inBackground(() -> {
+            try {
+                var response = PeerRequest.get(url, HASH_TIMEOUT).call(tls);
+                return response.status() == 200 ? HashJson.read(response.body()) : Optional.<KvHash.Hashed>empty();
+            } catch (IOException e) {
+                LOG.info("no checksum from {} ({})", url, PeerErrors.of(e));
+                return Optional.<KvHash.Hashed>empty();
+            }
+        });
     }
 
     /** Checks the member ID, since another member may have taken over the address. */
     @Override
     public CompletableFuture<Optional<StateHashes>> hashes(
             MemberInfo member, StateHashes.Request request, Duration timeout) {
-        var url =
-                member.peerUrls().getFirst()
-                        + StateHashCodec.PATH
-                        + "?"
-                        + StateHashCodec.write(request);
-        return PeerRequest.inBackground(
-                        () -> {
-                            try {
-                                var response = PeerRequest.get(url, timeout).call(tls);
-                                return response.status() == 200
-                                        ? StateHashCodec.read(member.id(), response.body())
-                                        : Optional.<StateHashes>empty();
-                            } catch (IOException e) {
-                                LOG.debug("no state hashes from {} ({})", url, PeerErrors.of(e));
-                                return Optional.<StateHashes>empty();
-                            }
-                        })
+        var url = member.peerUrls().getFirst() + StateHashCodec.PATH + "?" + StateHashCodec.write(request);
+        return PeerRequest.inBackground(() -> {
+                    try {
+                        var response = PeerRequest.get(url, timeout).call(tls);
+                        return response.status() == 200
+                                ? StateHashCodec.read(member.id(), response.body())
+                                : Optional.<StateHashes>empty();
+                    } catch (IOException e) {
+                        LOG.debug("no state hashes from {} ({})", url, PeerErrors.of(e));
+                        return Optional.<StateHashes>empty();
+                    }
+                })
                 .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private CompletableFuture<Optional<ClusterInfo>> fetchFirst(HttpUrl peer) {
-        return PeerRequest.inBackground(
-                () -> {
-                    try {
-                        return parseCluster(
-                                PeerRequest.get(peer + "/members", RESPONSE_TIMEOUT).call(tls));
-                    } catch (IOException e) {
-                        LOG.info("no cluster information from {} ({})", peer, PeerErrors.of(e));
-                        return Optional.empty();
-                    }
-                });
+        return PeerRequest.inBackground(() -> {
+            try {
+                return parseCluster(
+                        PeerRequest.get(peer + "/members", RESPONSE_TIMEOUT).call(tls));
+            } catch (IOException e) {
+                LOG.info("no cluster information from {} ({})", peer, PeerErrors.of(e));
+                return Optional.empty();
+            }
+        });
     }
 
     private static Optional<ClusterInfo> parseCluster(SimpleHttp.Reply response) {

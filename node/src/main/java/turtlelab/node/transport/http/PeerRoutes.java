@@ -30,12 +30,7 @@ public final class PeerRoutes {
     private final TimeSource time;
     private final ServerInfo info;
 
-    public PeerRoutes(
-            Replica replica,
-            MemberService members,
-            Lessor lessor,
-            TimeSource time,
-            ServerInfo info) {
+    public PeerRoutes(Replica replica, MemberService members, Lessor lessor, TimeSource time, ServerInfo info) {
         this.info = info;
         this.replica = replica;
         this.members = members;
@@ -49,9 +44,7 @@ public final class PeerRoutes {
         routes.get("/members", this::list);
         routes.post("/members/promote/{id}", this::promote);
         routes.get("/members/hashkv", this::hash);
-        routes.get(
-                StateHashCodec.PATH,
-                it -> respond(it, hashes(Objects.toString(it.queryString(), ""))));
+        routes.get(StateHashCodec.PATH, it -> respond(it, hashes(Objects.toString(it.queryString(), ""))));
         routes.post(KEEPALIVES, it -> respond(it, keepAlive(it.body())));
         routes.post("/leases/internal", it -> respond(it, timeToLive(it.body())));
         routes.get("/version", this::version);
@@ -59,8 +52,7 @@ public final class PeerRoutes {
         routes.get("/health", this::health);
         routes.get("/raft/probing", this::probing);
         for (var path : List.of("/members", "/version", "/health")) {
-            WRITE_METHODS.forEach(
-                    method -> routes.addHttpHandler(method, path, PeerRoutes::notAllowed));
+            WRITE_METHODS.forEach(method -> routes.addHttpHandler(method, path, PeerRoutes::notAllowed));
         }
         routes.error(404, request -> request.result("404 page not found\n"));
     }
@@ -82,17 +74,14 @@ public final class PeerRoutes {
             request.status(400).result("a revision is needed\n");
             return;
         }
-        request.future(
-                () ->
-                        replica.maintenance()
-                                .kvHash(Long.parseLong(revision))
-                                .thenAccept(response -> respond(request, response)));
+        request.future(() -> replica.maintenance()
+                .kvHash(Long.parseLong(revision))
+                .thenAccept(response -> respond(request, response)));
     }
 
     private static void respond(Context request, KvHash response) {
         switch (response) {
-            case KvHash.Hashed hash ->
-                    request.contentType("application/json").result(HashJson.write(hash) + "\n");
+            case KvHash.Hashed hash -> request.contentType("application/json").result(HashJson.write(hash) + "\n");
             case KvHash.Refused(var rejection) -> request.status(400).result(rejection + "\n");
         }
     }
@@ -106,18 +95,16 @@ public final class PeerRoutes {
         return replica.maintenance()
                 .stateHashes(parsed.get())
                 .exceptionally(_ -> Optional.empty())
-                .thenApply(
-                        hashes -> hashes.map(it -> StateHashCodec.write(replica.self(), it) + "\n"))
+                .thenApply(hashes -> hashes.map(it -> StateHashCodec.write(replica.self(), it) + "\n"))
                 .thenApply(text -> PeerTextResponse.of(text, PeerTextResponse.NO_CHECKPOINT));
     }
 
     private void version(Context request) {
         request.contentType("application/json")
-                .result(
-                        "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\"}"
-                                .formatted(
-                                        info.version(),
-                                        info.clusterVersion(replica.state().clusterVersion())));
+                .result("{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\"}"
+                        .formatted(
+                                info.version(),
+                                info.clusterVersion(replica.state().clusterVersion())));
     }
 
     private void health(Context request) {
@@ -139,8 +126,7 @@ public final class PeerRoutes {
             return;
         }
         request.header(CLUSTER_ID, clusterId());
-        request.future(
-                () -> members.promote(id).thenAccept(response -> respond(request, response)));
+        request.future(() -> members.promote(id).thenAccept(response -> respond(request, response)));
     }
 
     /** Renews the leases that a follower names. Does not block. */
@@ -172,12 +158,11 @@ public final class PeerRoutes {
     private void respond(Context request, Response response) {
         switch (response) {
             case Response.Changed _ -> list(request);
-            case Response.Refused(var rejection, _) -> {
+            case Response.Refused(var rejection, var _) -> {
                 var error = PromotionErrors.of(rejection);
                 request.status(error.status()).result(error.text() + "\n");
             }
-            case Response.AlreadyRemoved _ ->
-                    request.status(404).result("membership: ID removed\n");
+            case Response.AlreadyRemoved _ -> request.status(404).result("membership: ID removed\n");
             case Response.Failed _ -> request.status(503).result("etcdserver: request timed out\n");
         }
     }

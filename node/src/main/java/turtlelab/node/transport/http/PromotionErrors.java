@@ -9,8 +9,7 @@ final class PromotionErrors {
             "etcdserver: can only promote a learner member which is in sync with leader";
     private static final String NOT_A_LEARNER = "etcdserver: can only promote a learner member";
     private static final String NOT_FOUND = "membership: ID not found";
-    private static final String NOT_ENOUGH =
-            "etcdserver: re-configuration failed due to not enough started members";
+    private static final String NOT_ENOUGH = "etcdserver: re-configuration failed due to not enough started members";
 
     private PromotionErrors() {}
 
@@ -24,9 +23,7 @@ final class PromotionErrors {
         if (rejection == Rejection.NOT_A_LEARNER) {
             return new HttpError(412, NOT_A_LEARNER);
         }
-        return rejection == Rejection.MEMBER_NOT_FOUND
-                ? new HttpError(404, NOT_FOUND)
-                : new HttpError(500, NOT_ENOUGH);
+        return rejection == Rejection.MEMBER_NOT_FOUND ? new HttpError(404, NOT_FOUND) : new HttpError(500, NOT_ENOUGH);
     }
 
     /** The rejection for a status code and text; empty if it is unknown. */

@@ -19,8 +19,7 @@ public final class StateHashCodec {
     private static final Pattern REQUEST =
             Pattern.compile("index=(\\d{1,18})&of=(\\d{1,18}:\\d{1,18}(?:,\\d{1,18}:\\d{1,18})*)");
     private static final Pattern RESPONSE =
-            Pattern.compile(
-                    "([0-9a-f]{1,16}) (-?\\d{1,10})((?: -?\\d{1,10}:\\d{1,18}:-?\\d{1,18})*)");
+            Pattern.compile("([0-9a-f]{1,16}) (-?\\d{1,10})((?: -?\\d{1,10}:\\d{1,18}:-?\\d{1,18})*)");
 
     private StateHashCodec() {}
 

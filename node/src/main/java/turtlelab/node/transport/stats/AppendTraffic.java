@@ -39,12 +39,7 @@ public final class AppendTraffic {
     public record Rates(long count, double perSecond, double bytesPerSecond) {}
 
     /** From sending to acknowledgement, in milliseconds; all 0 before the first. */
-    public record Latency(
-            double current,
-            double average,
-            double standardDeviation,
-            double minimum,
-            double maximum) {}
+    public record Latency(double current, double average, double standardDeviation, double minimum, double maximum) {}
 
     /** What this member as a leader knows of a follower. */
     public record Follower(Latency latency, long failures, long successes) {}
@@ -71,8 +66,7 @@ public final class AppendTraffic {
                 received.add(size(append));
                 followers.values().forEach(FollowerAckTracker::clearPending);
             }
-            case RaftMessage.AppendAccepted accepted ->
-                    of(accepted.from()).accepted(accepted.match());
+            case RaftMessage.AppendAccepted accepted -> of(accepted.from()).accepted(accepted.match());
             case RaftMessage.AppendRefused refused -> of(refused.from()).refused();
             case RaftMessage.PreVoteRequest _,
                     RaftMessage.PreVoteResponse _,
@@ -120,6 +114,7 @@ public final class AppendTraffic {
     }
 
     private static long size(RaftMessage.AppendEntries append) {
-        return OVERHEAD_BYTES + append.entries().stream().mapToLong(RaftEntry::size).sum();
+        return OVERHEAD_BYTES
+                + append.entries().stream().mapToLong(RaftEntry::size).sum();
     }
 }

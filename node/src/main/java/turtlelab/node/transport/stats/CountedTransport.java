@@ -6,8 +6,7 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.engine.RaftTransport;
 
 /** A transport that records each outgoing message before it sends it. */
-public record CountedTransport(RaftTransport delegate, AppendTraffic traffic)
-        implements RaftTransport {
+public record CountedTransport(RaftTransport delegate, AppendTraffic traffic) implements RaftTransport {
     @Override
     public void send(MemberId to, RaftMessage message) {
         traffic.sending(message);

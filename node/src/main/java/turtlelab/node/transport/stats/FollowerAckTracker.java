@@ -87,8 +87,7 @@ final class FollowerAckTracker {
         double average = successes == 0 ? 0 : sum / successes;
         double variance = successes == 0 ? 0 : sumOfSquares / successes - average * average;
         return new AppendTraffic.Follower(
-                new AppendTraffic.Latency(
-                        current, average, Math.sqrt(Math.max(variance, 0)), minimum, maximum),
+                new AppendTraffic.Latency(current, average, Math.sqrt(Math.max(variance, 0)), minimum, maximum),
                 failures,
                 successes);
     }

@@ -30,9 +30,7 @@ final class LateHeartbeatDetector {
     void sending(RaftMessage.Heartbeat heartbeat) {
         var now = new Sent(heartbeat.term(), time.nanos());
         var before = last.put(heartbeat.to(), now);
-        if (before != null
-                && before.term() == now.term()
-                && now.nanos() - before.nanos() > maxGapNanos) {
+        if (before != null && before.term() == now.term() && now.nanos() - before.nanos() > maxGapNanos) {
             late.increment();
         }
     }

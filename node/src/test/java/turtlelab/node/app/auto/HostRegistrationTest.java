@@ -29,40 +29,28 @@ class HostRegistrationTest {
 
     @Test
     void aHostVolunteersAgainAfterItsLeaseExpiredAndTheFirstAttemptFailed() throws Exception {
-        var server =
-                HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/", this::respond);
         server.start();
         try {
             var urls = List.of("http://127.0.0.1:" + server.getAddress().getPort());
             var timeout = Duration.ofSeconds(30);
             var keys = new RemoteKeySpace(new GatewayCluster(urls, timeout));
-            var config =
-                    new HostConfig(
-                            "h1",
-                            Path.of(""),
-                            new HostConfig.Addresses(urls, urls),
-                            urls,
-                            3,
-                            true,
-                            "",
-                            timeout,
-                            null);
+            var config = new HostConfig(
+                    "h1", Path.of(""), new HostConfig.Addresses(urls, urls), urls, 3, true, "", timeout, null);
             var host = new HostRegistration(config, "id");
             host.register(keys, true);
             leaseAlive = false;
             host.keepAlive(keys);
             txnFails = true;
-            assertThatThrownBy(() -> host.register(keys, true))
-                    .isInstanceOf(GatewayException.class);
+            assertThatThrownBy(() -> host.register(keys, true)).isInstanceOf(GatewayException.class);
             leaseAlive = true;
             txnFails = false;
             puts.clear();
 
             host.register(keys, true);
 
-            assertThat(puts)
-                    .contains(AutoClusterKeys.NAME + "h1", AutoClusterKeys.VOLUNTEER + "h1");
+            assertThat(puts).contains(AutoClusterKeys.NAME + "h1", AutoClusterKeys.VOLUNTEER + "h1");
         } finally {
             server.stop(0);
         }
@@ -73,18 +61,10 @@ class HostRegistrationTest {
             var path = exchange.getRequestURI().getPath();
             var request = Json.read(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
             if (path.endsWith("/put")) {
-                puts.add(
-                        new String(
-                                Base64.getDecoder().decode(request.path("key").asText()), UTF_8));
+                puts.add(new String(
+                        Base64.getDecoder().decode(request.path("key").asText()), UTF_8));
             }
-            var response =
-                    Map.of(
-                            "ID",
-                            1,
-                            "succeeded",
-                            true,
-                            "result",
-                            Map.of("TTL", leaseAlive ? 30 : 0));
+            var response = Map.of("ID", 1, "succeeded", true, "result", Map.of("TTL", leaseAlive ? 30 : 0));
             exchange.sendResponseHeaders(txnFails && path.endsWith("/txn") ? 503 : 200, 0);
             exchange.getResponseBody().write(Json.write(response).getBytes(UTF_8));
         }

@@ -23,7 +23,8 @@ import turtlelab.node.app.NodeConfig;
 
 /** etcd's YAML file, with the keys and values of its samples among others. */
 final class ConfigFileTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void etcdsSampleMakesANode() throws Exception {
@@ -44,16 +45,12 @@ final class ConfigFileTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aFileOfWindowsReadsTheSame(String encoding) throws Exception {
         var plain = values(read(sample()));
-        Files.writeString(
-                file(), "\uFEFF" + sample().replace("\n", "\r\n"), Charset.forName(encoding));
+        Files.writeString(file(), "\uFEFF" + sample().replace("\n", "\r\n"), Charset.forName(encoding));
         assertThat(values(settings(Map.of(), "--config-file=" + file()))).isEqualTo(plain);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     grpc-keepalive-timeout: 5000000000   | grpc-keepalive-timeout | 5000000000ns
                     grpc-keepalive-timeout: 5s           | grpc-keepalive-timeout | 5s
                     quota-backend-bytes: 8.589934592e+09 | quota-backend-bytes    | 8589934592
@@ -77,10 +74,7 @@ final class ConfigFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     election-timeout: 5s         | without a unit
                     grpc-keepalive-timeout: soon | a number of nanoseconds
                     enable-v2: maybe             | write true or false
@@ -111,22 +105,16 @@ final class ConfigFileTest {
         assertThat(read("data_dir: a\npeer-transport-security:\n  keyfile: k\n").warnings())
                 .containsExactly(
                         file() + ":1: unrecognized key data_dir: did you mean data-dir?",
-                        file()
-                                + ":3: unrecognized key peer-transport-security.keyfile: did you"
-                                + " mean key-file?");
+                        file() + ":3: unrecognized key peer-transport-security.keyfile: did you" + " mean key-file?");
     }
 
     @Test
     void flagsAndVariablesBesideItAreIgnoredAndNamed() throws Exception {
         Files.writeString(file(), "name: file\n");
         var environment = Map.of("ETCD_NAME", "variable", "ETCD_MAX_TXN_OPS", "odd");
-        var settings =
-                settings(environment, "--name=flag", "--wal-dir=w", "--config-file=" + file());
+        var settings = settings(environment, "--name=flag", "--wal-dir=w", "--config-file=" + file());
         assertThat(values(settings)).isEqualTo(Map.of("name", "file"));
-        assertThat(settings.warnings())
-                .singleElement()
-                .asString()
-                .contains("(name, wal-dir, max-txn-ops)");
+        assertThat(settings.warnings()).singleElement().asString().contains("(name, wal-dir, max-txn-ops)");
     }
 
     @Test
@@ -175,8 +163,7 @@ final class ConfigFileTest {
         return settings(Map.of(), "--config-file=" + Files.writeString(file(), text));
     }
 
-    private static FlagSettings settings(Map<String, String> environment, String... args)
-            throws ConfigException {
+    private static FlagSettings settings(Map<String, String> environment, String... args) throws ConfigException {
         return FlagSettings.of(FlagParser.parse(List.of(args)).values(), environment);
     }
 }

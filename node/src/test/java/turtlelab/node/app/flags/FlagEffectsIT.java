@@ -24,13 +24,13 @@ final class FlagEffectsIT {
     private static final int NETWORK = 151;
     private static final String SYNCS = "etcd_disk_wal_fsync_duration_seconds_count";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void withoutItsGatewayANodeServesAllElse() throws Exception {
         try (var node = start(1, "--enable-grpc-gateway=false")) {
-            assertThat(node.v3("/kv/range", "{\"key\":\"YQ==\"}"))
-                    .isEqualTo("404 page not found\n");
+            assertThat(node.v3("/kv/range", "{\"key\":\"YQ==\"}")).isEqualTo("404 page not found\n");
             assertThat(node.put("a", "b")).isTrue();
         }
     }
@@ -53,8 +53,7 @@ final class FlagEffectsIT {
         try (var node = start(3, "--max-concurrent-streams=3");
                 var socket = new Socket(node.host(), 2379)) {
             socket.setSoTimeout(TestTimeouts.millis(30_000));
-            socket.getOutputStream()
-                    .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             var head = socket.getInputStream().readNBytes(9);
             var settings = HexFormat.of().formatHex(socket.getInputStream().readNBytes(head[2]));
             assertThat(settings.split("(?<=\\G.{12})", -1)).contains("0003" + "00000003");
@@ -87,7 +86,9 @@ final class FlagEffectsIT {
     void onlyANodeWithAConfigFileLoadsTheParserOfYaml() throws Exception {
         var node = new TestNode(folder, NETWORK, 6);
         var flags = node.flags(node.entry());
-        var keys = flags.stream().map(it -> it.substring(2).replaceFirst("=", ": ")).toList();
+        var keys = flags.stream()
+                .map(it -> it.substring(2).replaceFirst("=", ": "))
+                .toList();
         var file = Files.write(folder.resolve("etcd.yml"), keys);
         assertThat(loaded(node, "flags", flags)).doesNotContain("snakeyaml");
         assertThat(loaded(node, "file", List.of("--config-file=" + file))).contains("snakeyaml");

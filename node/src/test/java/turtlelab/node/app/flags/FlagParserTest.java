@@ -27,9 +27,7 @@ final class FlagParserTest {
         assertThat(value("enable-v2", "--enable-v2")).isEqualTo("true");
         assertThat(value("enable-v2", "--enable-v2=F")).isEqualTo("F");
         assertThat(failure("--enable-v2", "false").getMessage())
-                .isEqualTo(
-                        "error verifying flags, 'false' is not a valid flag. See 'turtled"
-                                + " --help'.");
+                .isEqualTo("error verifying flags, 'false' is not a valid flag. See 'turtled" + " --help'.");
     }
 
     @ParameterizedTest
@@ -41,11 +39,9 @@ final class FlagParserTest {
                 "---name|bad flag syntax: ---name",
                 "--=x|bad flag syntax: --=x",
                 "--election-timeout|flag needs an argument: -election-timeout",
-                "--election-timeout=abc|"
-                        + "invalid value \"abc\" for flag -election-timeout: parse error",
+                "--election-timeout=abc|" + "invalid value \"abc\" for flag -election-timeout: parse error",
                 "--snapshot-count=-1|invalid value \"-1\" for flag -snapshot-count: parse error",
-                "--grpc-keepalive-min-time=5|"
-                        + "invalid value \"5\" for flag -grpc-keepalive-min-time: parse error",
+                "--grpc-keepalive-min-time=5|" + "invalid value \"5\" for flag -grpc-keepalive-min-time: parse error",
                 "--enable-v2=maybe|invalid boolean value \"maybe\" for -enable-v2: parse error",
                 "--initial-cluster-state=maybe|"
                         + "invalid value \"maybe\" for flag -initial-cluster-state: invalid value",
@@ -66,10 +62,7 @@ final class FlagParserTest {
     void anExtraArgumentIsRefusedWithExitCode1(String arg, String shown) {
         var failure = failure("--name=a", arg, "--name=b");
         assertThat(failure)
-                .hasMessage(
-                        "error verifying flags, '"
-                                + shown
-                                + "' is not a valid flag. See 'turtled --help'.");
+                .hasMessage("error verifying flags, '" + shown + "' is not a valid flag. See 'turtled --help'.");
         assertThat(failure.exitCode()).isEqualTo(1);
     }
 
@@ -92,8 +85,7 @@ final class FlagParserTest {
 
     @Test
     void everyFlagOfEtcdIsKnown() {
-        var etcds =
-                """
+        var etcds = """
                 name data-dir wal-dir snapshot-count heartbeat-interval election-timeout
                 initial-election-tick-advance listen-peer-urls listen-client-urls max-snapshots
                 max-wals quota-backend-bytes backend-batch-interval backend-batch-limit max-txn-ops

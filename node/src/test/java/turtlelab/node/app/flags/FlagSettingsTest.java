@@ -13,15 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FlagSettingsTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void flagsAndTheEnvironmentOverrideAFile() throws Exception {
         var file = file("ETCD_NAME=\"file\"", "ETCD_DATA_DIR='/file'", "ETCD_MAX_TXN_OPS=7 # few");
-        var settings =
-                settings(
-                        List.of("--env-file", file, "--name", "flag"),
-                        Map.of("ETCD_DATA_DIR", "/environment"));
+        var settings = settings(List.of("--env-file", file, "--name", "flag"), Map.of("ETCD_DATA_DIR", "/environment"));
         assertThat(settings.text("name")).isEqualTo("flag");
         assertThat(settings.text("data-dir")).isEqualTo("/environment");
         assertThat(settings.number("max-txn-ops")).isEqualTo(7);
@@ -32,34 +30,30 @@ final class FlagSettingsTest {
     @Test
     void aFlagAndItsEnvironmentVariableConflict() {
         assertThatThrownBy(() -> settings(List.of("--name", "x"), Map.of("ETCD_NAME", "y")))
-                .hasMessage(
-                        "conflicting environment variable \"ETCD_NAME\" is shadowed by"
-                            + " corresponding command-line flag (either unset environment variable"
-                            + " or disable flag)");
+                .hasMessage("conflicting environment variable \"ETCD_NAME\" is shadowed by"
+                        + " corresponding command-line flag (either unset environment variable"
+                        + " or disable flag)");
     }
 
     @Test
     void anUnknownVariableIsAWarningAndAnEmptyOneIsNotSet() throws Exception {
         var settings = settings(List.of(), Map.of("ETCD_FOO", "y", "ETCD_NAME", "", "HOME", "/"));
-        assertThat(settings.warnings())
-                .containsExactly("unrecognized environment variable ETCD_FOO");
+        assertThat(settings.warnings()).containsExactly("unrecognized environment variable ETCD_FOO");
         assertThat(settings.isGiven("name")).isFalse();
     }
 
     @Test
     void aBadValueInTheEnvironmentNamesTheVariable() {
         assertThatThrownBy(() -> settings(List.of(), Map.of("ETCD_ELECTION_TIMEOUT", "y")))
-                .hasMessage(
-                        "error verifying flags, invalid value \"y\" for ETCD_ELECTION_TIMEOUT:"
-                                + " parse error. See 'turtled --help'.");
+                .hasMessage("error verifying flags, invalid value \"y\" for ETCD_ELECTION_TIMEOUT:"
+                        + " parse error. See 'turtled --help'.");
     }
 
     @Test
     void anUnknownKeyInAFileIsAWarningWithItsLine() throws Exception {
         var file = file("# a comment", "", "ETCD_FOO=1", "LANG=C");
         assertThat(settings(List.of("--env-file=" + file), Map.of()).warnings())
-                .containsExactly(
-                        file + ":3: unrecognized key ETCD_FOO", file + ":4: unrecognized key LANG");
+                .containsExactly(file + ":3: unrecognized key ETCD_FOO", file + ":4: unrecognized key LANG");
     }
 
     @Test
@@ -108,9 +102,9 @@ final class FlagSettingsTest {
     @Test
     void aFlagWithoutEffectIsAWarningOnlyWhenItIsSet() throws Exception {
         assertThat(settings(List.of("--backend-batch-limit=5"), Map.of()).warnings())
-                .containsExactly(
-                        "--backend-batch-limit is known but not supported: it has no effect");
-        assertThat(settings(List.of("--backend-batch-limit=0"), Map.of()).warnings()).isEmpty();
+                .containsExactly("--backend-batch-limit is known but not supported: it has no effect");
+        assertThat(settings(List.of("--backend-batch-limit=0"), Map.of()).warnings())
+                .isEmpty();
     }
 
     @Test
@@ -124,8 +118,7 @@ final class FlagSettingsTest {
         return Files.write(directory.resolve("turtled.conf"), List.of(lines)).toString();
     }
 
-    private static FlagSettings settings(List<String> args, Map<String, String> environment)
-            throws ConfigException {
+    private static FlagSettings settings(List<String> args, Map<String, String> environment) throws ConfigException {
         return FlagSettings.of(FlagParser.parse(args).values(), environment);
     }
 }

@@ -26,7 +26,8 @@ class KeepaliveIT {
     private static final int ACK = 1;
     private static final int ENHANCE_YOUR_CALM = 11;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static final class Client implements AutoCloseable {
         private final Socket socket = new Socket();
@@ -93,19 +94,20 @@ class KeepaliveIT {
 
     @Test
     void allowedPingsAreAcknowledgedAndASilentClientIsDisconnected() throws Exception {
-        try (var node =
-                        OracleServer.startNode(
-                                directory,
-                                "--grpc-keepalive-min-time=1ns",
-                                "--grpc-keepalive-interval=50ms",
-                                "--grpc-keepalive-timeout=500ms");
+        try (var node = OracleServer.startNode(
+                        directory,
+                        "--grpc-keepalive-min-time=1ns",
+                        "--grpc-keepalive-interval=50ms",
+                        "--grpc-keepalive-timeout=500ms");
                 var client = new Client(node.address())) {
             for (int i = 0; i < 10; i++) {
                 client.send(PING, 0, new byte[8]);
                 assertThat(client.next(PING, true)).hasSize(8);
             }
             client.send(PING, ACK, client.next(PING, false)); // gRPC pings at most every 10 s
-            assertThat(client.next(PING, false)).as("who has answered is asked again").hasSize(8);
+            assertThat(client.next(PING, false))
+                    .as("who has answered is asked again")
+                    .hasSize(8);
             assertThat(client.closes()).isTrue();
         }
     }

@@ -33,9 +33,7 @@ class SettingsPageTest {
     }
 
     private static String tables() {
-        return NodeFlags.groups().stream()
-                .map(SettingsPageTest::table)
-                .collect(Collectors.joining());
+        return NodeFlags.groups().stream().map(SettingsPageTest::table).collect(Collectors.joining());
     }
 
     private static String table(NodeFlags.Group group) {
@@ -46,7 +44,6 @@ class SettingsPageTest {
 
     private static String row(NodeFlag flag) {
         var standard = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
-        return "| `--%s` | `%s` | %s | %s |\n"
-                .formatted(flag.name(), flag.variable(), standard, flag.help());
+        return "| `--%s` | `%s` | %s | %s |\n".formatted(flag.name(), flag.variable(), standard, flag.help());
     }
 }

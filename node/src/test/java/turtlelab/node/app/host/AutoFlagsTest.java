@@ -18,11 +18,9 @@ import turtlelab.node.app.flags.FlagSettings;
 
 /** mgmt's flags and variables, G1 to G9. */
 class AutoFlagsTest {
-    private static NodeConfig config(Map<String, String> environment, String... args)
-            throws ConfigException {
+    private static NodeConfig config(Map<String, String> environment, String... args) throws ConfigException {
         var line = FlagParser.parse(List.of(args)).values();
-        return NodeConfig.of(
-                FlagSettings.of(line, MgmtEnvironment.translate(environment, line.keySet())));
+        return NodeConfig.of(FlagSettings.of(line, MgmtEnvironment.translate(environment, line.keySet())));
     }
 
     private static HostConfig host(String... args) throws ConfigException {
@@ -37,22 +35,18 @@ class AutoFlagsTest {
         assertThat(first.idealSize()).isEqualTo(3);
         assertThat(first.addresses())
                 .isEqualTo(
-                        new HostConfig.Addresses(
-                                List.of("http://127.0.0.1:2379"),
-                                List.of("http://127.0.0.1:2380")));
-        var second =
-                config(
-                        Map.of(),
-                        "--hostname=h2",
-                        "--seeds=http://127.0.0.1:2379",
-                        "--client-urls=http://127.0.0.1:2381",
-                        "--server-urls=http://127.0.0.1:2382");
+                        new HostConfig.Addresses(List.of("http://127.0.0.1:2379"), List.of("http://127.0.0.1:2380")));
+        var second = config(
+                Map.of(),
+                "--hostname=h2",
+                "--seeds=http://127.0.0.1:2379",
+                "--client-urls=http://127.0.0.1:2381",
+                "--server-urls=http://127.0.0.1:2382");
         assertThat(second.host().orElseThrow().seeds()).containsExactly("http://127.0.0.1:2379");
         assertThat(second.name()).isEqualTo("h2");
         assertThat(second.directories().data()).hasToString("h2.etcd");
         assertThat(second.urls().listenClient().texts()).containsExactly("http://127.0.0.1:2381");
-        assertThat(second.bootstrap().advertisedPeerUrls().texts())
-                .containsExactly("http://127.0.0.1:2382");
+        assertThat(second.bootstrap().advertisedPeerUrls().texts()).containsExactly("http://127.0.0.1:2382");
     }
 
     @Test
@@ -60,16 +54,14 @@ class AutoFlagsTest {
         var host = host("--seeds=127.0.0.1:1,127.0.0.1:2", "--seeds", "http://a:3; b:4 c:5");
         assertThat(host.seeds())
                 .containsExactlyInAnyOrder(
-                        "http://127.0.0.1:1",
-                        "http://127.0.0.1:2",
-                        "http://a:3",
-                        "http://b:4",
-                        "http://c:5");
+                        "http://127.0.0.1:1", "http://127.0.0.1:2", "http://a:3", "http://b:4", "http://c:5");
     }
 
     @Test
     void peerUrlsIsAnotherNameForServerUrls() throws Exception {
-        assertThat(host("--peer-urls=127.0.0.1:7", "--client-urls=127.0.0.1:6").addresses().peer())
+        assertThat(host("--peer-urls=127.0.0.1:7", "--client-urls=127.0.0.1:6")
+                        .addresses()
+                        .peer())
                 .containsExactly("http://127.0.0.1:7");
     }
 
@@ -83,13 +75,12 @@ class AutoFlagsTest {
 
     @Test
     void mgmtsVariablesApplyUnlessAFlagOverridesThem() throws Exception {
-        var environment =
-                Map.of(
-                        "MGMT_SEEDS", "127.0.0.1:1",
-                        "MGMT_CLIENT_URLS", "127.0.0.1:2",
-                        "MGMT_SERVER_URLS", "127.0.0.1:3",
-                        "MGMT_IDEAL_CLUSTER_SIZE", "7",
-                        "MGMT_CHOOSER", "zone-spread");
+        var environment = Map.of(
+                "MGMT_SEEDS", "127.0.0.1:1",
+                "MGMT_CLIENT_URLS", "127.0.0.1:2",
+                "MGMT_SERVER_URLS", "127.0.0.1:3",
+                "MGMT_IDEAL_CLUSTER_SIZE", "7",
+                "MGMT_CHOOSER", "zone-spread");
         var host = config(environment, "--ideal-cluster-size=3").host().orElseThrow();
         assertThat(host.seeds()).containsExactly("http://127.0.0.1:1");
         assertThat(host.addresses().client()).containsExactly("http://127.0.0.1:2");
@@ -111,8 +102,7 @@ class AutoFlagsTest {
                 "--no-server|--no-server needs --seeds",
                 "--min-size=0 --auto|--min-size: use 1 to 65535",
                 "--auto-lease=1s --auto|--auto-lease: use 2s or more",
-                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic"
-                        + " clustering",
+                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic" + " clustering",
                 "--auto --wal-dir=/x|cannot be combined with automatic clustering",
                 "--seeds=ftp://x:1|--seeds: ",
                 "--client-urls=127.0.0.1:5 --server-urls=127.0.0.1:5|both have http://127.0.0.1:5"

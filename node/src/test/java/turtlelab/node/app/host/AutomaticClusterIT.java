@@ -41,7 +41,8 @@ class AutomaticClusterIT {
     /** For the hosts that detect the failure. */
     private static final String DEAD_SOON = "--dead-after=2s";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aClusterFollowsTheSizeThatIsAskedFor() throws Exception {
@@ -62,7 +63,8 @@ class AutomaticClusterIT {
             fixture.awaitVoters("h1", "h2", "h3", "h4", "h5");
             fixture.size("3");
             fixture.awaitVoters("h1", "h2", "h3");
-            eventually("all offer still", () -> clusterProbe.state().volunteers().size() == 5);
+            eventually(
+                    "all offer still", () -> clusterProbe.state().volunteers().size() == 5);
             fixture.size("5");
             fixture.awaitVoters("h1", "h2", "h3", "h4", "h5"); // on the same ports and folders
 
@@ -70,7 +72,8 @@ class AutomaticClusterIT {
             fixture.awaitVoters("h2", "h3", "h4", "h5");
             fixture.leave(5); // and the last one
             fixture.awaitVoters("h2", "h3", "h4");
-            assertThat(fixture.probe().keys().get("colour").orElseThrow().value()).isEqualTo("red");
+            assertThat(fixture.probe().keys().get("colour").orElseThrow().value())
+                    .isEqualTo("red");
         }
     }
 
@@ -101,17 +104,16 @@ class AutomaticClusterIT {
     }
 
     private static void put(TestHostCluster fixture, String key, String value) throws Exception {
-        var builder =
-                new ProcessBuilder(
-                                RealComponents.etcdctl(),
-                                "--endpoints=" + fixture.client(1),
-                                "--dial-timeout=20s",
-                                "--command-timeout=20s",
-                                "put",
-                                key,
-                                "--",
-                                value)
-                        .redirectErrorStream(true);
+        var builder = new ProcessBuilder(
+                        RealComponents.etcdctl(),
+                        "--endpoints=" + fixture.client(1),
+                        "--dial-timeout=20s",
+                        "--command-timeout=20s",
+                        "put",
+                        key,
+                        "--",
+                        value)
+                .redirectErrorStream(true);
         builder.environment().put("ETCDCTL_API", "3");
         var process = builder.start();
         process.getOutputStream().close();
@@ -161,13 +163,15 @@ class AutomaticClusterIT {
             var intruder = fixture.conflictingProcess(1); // bootstraps on the same ports
             eventually("h1 offers", () -> fixture.probe().offers("h1"));
             var other = fixture.host(9, fixture.seeds(), "--hostname=h1");
-            assertThat(other.result().get(TestTimeouts.seconds(20), TimeUnit.SECONDS).orElseThrow())
+            assertThat(other.result()
+                            .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                            .orElseThrow())
                     .hasMessage(
-                            "the name h1 is in use by another host of this cluster: give each its"
-                                    + " own --hostname");
+                            "the name h1 is in use by another host of this cluster: give each its" + " own --hostname");
             var client = fixture.host(8, fixture.seeds(), "--no-server");
             var keys = fixture.probe().keys();
-            eventually("h8 is there", () -> keys.get(AutoClusterKeys.NAME + "h8").isPresent());
+            eventually(
+                    "h8 is there", () -> keys.get(AutoClusterKeys.NAME + "h8").isPresent());
             assertThat(fixture.probe().offers("h8")).isFalse();
             assertThat(client.result()).isNotDone();
 
@@ -182,34 +186,29 @@ class AutomaticClusterIT {
     /** Remote members would connect to their own machines. */
     @Test
     void aLoopbackAddressIsNotAdvertisedToRemoteMembers() throws Exception {
-        var answers =
-                Map.of(
-                        "/v3/cluster/member/list",
-                        "{\"members\":[{\"ID\":\"7\",\"name\":\"far\",\"peerURLs\":"
-                                + "[\"http://192.0.2.7:2380\"],\"clientURLs\":"
-                                + "[\"http://"
-                                + TestFork.address(144, 9)
-                                + ":2379\"]}]}");
+        var answers = Map.of(
+                "/v3/cluster/member/list",
+                "{\"members\":[{\"ID\":\"7\",\"name\":\"far\",\"peerURLs\":"
+                        + "[\"http://192.0.2.7:2380\"],\"clientURLs\":"
+                        + "[\"http://"
+                        + TestFork.address(144, 9)
+                        + ":2379\"]}]}");
         var far = HttpServer.create(new InetSocketAddress(TestFork.address(144, 9), 2379), 0);
-        far.createContext(
-                "/",
-                exchange -> {
-                    try (exchange) {
-                        var path = exchange.getRequestURI().getPath();
-                        var body =
-                                answers.getOrDefault(path, "{}").getBytes(StandardCharsets.UTF_8);
-                        exchange.sendResponseHeaders(200, body.length);
-                        exchange.getResponseBody().write(body);
-                    }
-                });
+        far.createContext("/", exchange -> {
+            try (exchange) {
+                var path = exchange.getRequestURI().getPath();
+                var body = answers.getOrDefault(path, "{}").getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
         far.start();
         try (var fixture = new TestHostCluster(folder, 144)) {
             var host = fixture.host(1, "--seeds=" + TestFork.address(144, 9) + ":2379");
-            assertThat(host.result().get(TestTimeouts.seconds(20), TimeUnit.SECONDS).orElseThrow())
-                    .hasMessageContaining(
-                            "cannot advertise loopback URL http://"
-                                    + TestFork.address(144, 1)
-                                    + ":2380")
+            assertThat(host.result()
+                            .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                            .orElseThrow())
+                    .hasMessageContaining("cannot advertise loopback URL http://" + TestFork.address(144, 1) + ":2380")
                     .hasMessageContaining("set --server-urls to a routable address");
         } finally {
             far.stop(0);
@@ -257,9 +256,7 @@ class AutomaticClusterIT {
                     eventually("promoted", () -> clusterProbe.voters().contains(name));
                 }
                 victim.kill();
-                clusterProbe
-                        .keys()
-                        .put("killed", name, 0); // the cluster keeps committing throughout
+                clusterProbe.keys().put("killed", name, 0); // the cluster keeps committing throughout
                 clusterProbe.keys().delete(AutoClusterKeys.PAUSED);
                 fixture.awaitVoters("h1", "h2");
                 eventually(
@@ -267,8 +264,7 @@ class AutomaticClusterIT {
                         () -> clusterProbe.state().flags().penalised().contains(name));
                 fixture.size("2");
             }
-            assertThat(clusterProbe.keys().get("killed").orElseThrow().value())
-                    .isEqualTo("h" + (2 + tried));
+            assertThat(clusterProbe.keys().get("killed").orElseThrow().value()).isEqualTo("h" + (2 + tried));
         }
     }
 
@@ -304,9 +300,9 @@ class AutomaticClusterIT {
             eventually("somebody leads", () -> clusterProbe.keys().get("killed").isPresent());
             clusterProbe.keys().delete(AutoClusterKeys.PAUSED);
             fixture.awaitVoters("h2", "h3", "h4");
-            eventually("left alone", () -> clusterProbe.state().flags().penalised().contains("h1"));
-            assertThat(clusterProbe.keys().get("killed").orElseThrow().value())
-                    .isEqualTo(phase.name());
+            eventually(
+                    "left alone", () -> clusterProbe.state().flags().penalised().contains("h1"));
+            assertThat(clusterProbe.keys().get("killed").orElseThrow().value()).isEqualTo(phase.name());
 
             var back = fixture.process(1, SHORT_LEASE);
             eventually("h1 offers", () -> clusterProbe.offers("h1"));
@@ -318,8 +314,7 @@ class AutomaticClusterIT {
     }
 
     /** Makes the leader add the fourth host, up to this phase. */
-    private static void advance(TestHostCluster fixture, StartBarrier startBarrier, Phase phase)
-            throws Exception {
+    private static void advance(TestHostCluster fixture, StartBarrier startBarrier, Phase phase) throws Exception {
         var clusterProbe = fixture.probe();
         startBarrier.block();
         fixture.size("4");
@@ -329,9 +324,7 @@ class AutomaticClusterIT {
         }
         if (phase != Phase.NOMINATED) {
             startBarrier.open();
-            eventually(
-                    "started",
-                    () -> clusterProbe.members().stream().allMatch(RemoteMember::started));
+            eventually("started", () -> clusterProbe.members().stream().allMatch(RemoteMember::started));
         }
         if (phase == Phase.PROMOTED || phase == Phase.LET_GO) {
             eventually("promoted", () -> clusterProbe.voters().size() == 4);

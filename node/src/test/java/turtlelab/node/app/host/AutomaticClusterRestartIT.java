@@ -15,18 +15,18 @@ import turtlelab.common.fixture.StartsCluster;
 /** Tests that an automatic cluster keeps its data when all hosts restart. */
 @StartsCluster
 class AutomaticClusterRestartIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** Like a power failure: SIGKILL for all hosts, and each restarts from its data. */
     @Test
     @Tag(LongTags.EXTENDED)
     void allThatAreKilledAtOnceComeBackWithTheirData() throws Exception {
         try (var fixture = new TestHostCluster(folder, 149)) {
-            var all =
-                    List.of(
-                            fixture.process(1, "--ideal-cluster-size=3"),
-                            fixture.process(2, fixture.seeds()),
-                            fixture.process(3, fixture.seeds()));
+            var all = List.of(
+                    fixture.process(1, "--ideal-cluster-size=3"),
+                    fixture.process(2, fixture.seeds()),
+                    fixture.process(3, fixture.seeds()));
             fixture.awaitVoters("h1", "h2", "h3");
             var clusterProbe = fixture.probe();
             clusterProbe.keys().put("colour", "red", 0);

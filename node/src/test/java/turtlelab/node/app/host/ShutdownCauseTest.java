@@ -11,8 +11,7 @@ import turtlelab.node.app.ShutdownCause;
 import turtlelab.node.base.TimeSource;
 
 final class ShutdownCauseTest {
-    private final ShutdownCause shutdownCause =
-            new ShutdownCause(Path.of("/data"), TimeSource.SYSTEM);
+    private final ShutdownCause shutdownCause = new ShutdownCause(Path.of("/data"), TimeSource.SYSTEM);
 
     @Test
     void anInconsistentPeerDoesNotStopThisNode() {

@@ -14,7 +14,8 @@ import turtlelab.common.membership.auto.AutoClusterKeys;
 final class SignalHandlerIT {
     private static final String LEASE = "--auto-lease=3s";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void theFirstCtrlCLeavesTheSecondSkipsRemovalAndTheThirdExitsAtOnce() throws Exception {
@@ -36,9 +37,7 @@ final class SignalHandlerIT {
             eventually("h2 waits", () -> !clusterProbe.offers("h2"));
             hasty.interrupt();
             assertThat(hasty.exitWithin(20)).isZero();
-            assertThat(hasty.output())
-                    .contains(
-                            "without waiting for member removal", "stopped without member removal");
+            assertThat(hasty.output()).contains("without waiting for member removal", "stopped without member removal");
             assertThat(clusterProbe.voters()).containsExactly("h1", "h2");
 
             var stuck = fixture.process(2, LEASE);

@@ -50,14 +50,10 @@ final class TestHost implements AutoCloseable {
     }
 
     /** Starts a host, with a wrapper around its launcher. */
-    static TestHost start(List<String> args, UnaryOperator<ServerLauncher> wrapper)
-            throws Exception {
+    static TestHost start(List<String> args, UnaryOperator<ServerLauncher> wrapper) throws Exception {
         var config = NodeConfig.of(FlagSettings.of(FlagParser.parse(args).values(), Map.of()));
         var serverLauncher = wrapper.apply(new EmbeddedNodeLauncher(config, TimeSource.SYSTEM));
-        var host =
-                new TestHost(
-                        config.name(),
-                        AutoClusterHost.of(config.host().orElseThrow(), serverLauncher));
+        var host = new TestHost(config.name(), AutoClusterHost.of(config.host().orElseThrow(), serverLauncher));
         host.thread.start();
         return host;
     }

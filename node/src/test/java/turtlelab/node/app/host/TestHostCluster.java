@@ -37,8 +37,7 @@ final class TestHostCluster implements AutoCloseable {
     }
 
     /** Likewise, with a wrapper around the host's launcher. */
-    TestHost host(int number, UnaryOperator<ServerLauncher> wrapper, String... more)
-            throws Exception {
+    TestHost host(int number, UnaryOperator<ServerLauncher> wrapper, String... more) throws Exception {
         var words = new ArrayList<>(TestHost.args(folder, network, number));
         words.addAll(List.of(more));
         var host = TestHost.start(words, wrapper);
@@ -119,10 +118,9 @@ final class TestHostCluster implements AutoCloseable {
 
     private void stopAll(StopAction action) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var endings =
-                    hosts.values().stream()
-                            .map(host -> (Callable<Void>) () -> stop(host, action))
-                            .toList();
+            var endings = hosts.values().stream()
+                    .map(host -> (Callable<Void>) () -> stop(host, action))
+                    .toList();
             assertThat(threads.invokeAll(endings))
                     .allSatisfy(it -> assertThat(it).succeedsWithin(Duration.ZERO));
         }

@@ -28,7 +28,8 @@ final class CorruptionCheckClusterIT {
     private static final int ROUNDS = 3;
     private static final int WRITES = 120;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final Closer running = new Closer();
 
@@ -39,10 +40,9 @@ final class CorruptionCheckClusterIT {
 
     @Test
     void writesCompactionsRestartsAndSnapshotsRaiseNoAlarm() throws Exception {
-        var nodes =
-                IntStream.rangeClosed(1, 3)
-                        .mapToObj(i -> running.add(new TestNode(directory, 42, i)))
-                        .toList();
+        var nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(i -> running.add(new TestNode(directory, 42, i)))
+                .toList();
         var list = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {
             node.start(list, FREQUENT_CHECKS, SHORT_LOG);
@@ -58,7 +58,8 @@ final class CorruptionCheckClusterIT {
             write(busy, round);
             eventually(() -> nodes.stream().allMatch(TestNode::healthy));
         }
-        assertThat(nodes).allMatch(node -> node.node().replica().state().alarms().isEmpty());
+        assertThat(nodes)
+                .allMatch(node -> node.node().replica().state().alarms().isEmpty());
     }
 
     private static void write(TestNode node, int round) {
@@ -66,7 +67,8 @@ final class CorruptionCheckClusterIT {
         var lease = replica.state().kv().revision() + 1;
         var _ = replica.execute(new Command.GrantLease(lease, 1 + round % 2)).join();
         for (int i = 0; i < WRITES; i++) {
-            commands(i, lease).forEach(command -> assertApplied(replica.execute(command).join()));
+            commands(i, lease)
+                    .forEach(command -> assertApplied(replica.execute(command).join()));
         }
         var compaction = new Command.Compact(replica.state().kv().revision() - WRITES / 2);
         assertApplied(replica.execute(compaction).join());
@@ -76,10 +78,9 @@ final class CorruptionCheckClusterIT {
         var key = Bytes.utf8("k" + i % 17);
         var soon = System.currentTimeMillis() + 500;
         var content = new V2Command.Content("v" + i, false, i % 5 == 0 ? soon : 0, false);
-        Operation change =
-                i % 9 == 0
-                        ? new Operation.Delete(KeyRange.single(key), false)
-                        : new Operation.Put(key, Bytes.utf8("v" + i), 0, false, false, false);
+        Operation change = i % 9 == 0
+                ? new Operation.Delete(KeyRange.single(key), false)
+                : new Operation.Put(key, Bytes.utf8("v" + i), 0, false, false, false);
         var leased = new Operation.Put(Bytes.utf8("l" + i), key, lease, false, false, false);
         return List.of(
                 new Command.Write(change),

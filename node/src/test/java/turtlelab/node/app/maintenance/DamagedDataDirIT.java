@@ -21,7 +21,9 @@ import turtlelab.node.app.TestNode;
 class DamagedDataDirIT {
     private static final int NETWORK = 171;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private TestNode node;
     private Path member;
 
@@ -38,8 +40,7 @@ class DamagedDataDirIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"wal/*.wal", "wal/*", "state.mv", "{wal/*,state.mv}", "{wal/*,identity}"})
+    @ValueSource(strings = {"wal/*.wal", "wal/*", "state.mv", "{wal/*,state.mv}", "{wal/*,identity}"})
     void missingFilesAreRefused(String glob) throws Exception {
         delete(glob);
         assertRefused();
@@ -113,8 +114,7 @@ class DamagedDataDirIT {
     private void assertRefused() throws IOException {
         var before = DataDirImage.of(member);
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThatThrownBy(() -> node.start(node.entry()))
-                    .hasMessageContaining("labctl replace");
+            assertThatThrownBy(() -> node.start(node.entry())).hasMessageContaining("labctl replace");
         }
         assertThat(DataDirImage.of(member).differencesTo(before)).isEmpty();
     }
@@ -150,15 +150,16 @@ class DamagedDataDirIT {
     private static void copy(Path from, String glob, Path to) throws IOException {
         Files.createDirectories(to.resolve("wal"));
         for (var file : files(from, glob)) {
-            Files.copy(
-                    file, to.resolve(from.relativize(file)), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     private static List<Path> files(Path root, String glob) throws IOException {
         var matcher = root.getFileSystem().getPathMatcher("glob:" + glob);
         try (var all = Files.walk(root)) {
-            return all.filter(file -> matcher.matches(root.relativize(file))).sorted().toList();
+            return all.filter(file -> matcher.matches(root.relativize(file)))
+                    .sorted()
+                    .toList();
         }
     }
 }

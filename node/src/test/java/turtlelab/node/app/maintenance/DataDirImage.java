@@ -16,13 +16,10 @@ record DataDirImage(SortedMap<String, Bytes> files) {
     static DataDirImage of(Path directory) throws IOException {
         var files = new TreeMap<String, Bytes>();
         try (var all = Files.walk(directory)) {
-            for (var file :
-                    all.filter(Files::isRegularFile)
-                            .filter(it -> !it.endsWith("lock") && !it.toString().endsWith(".tmp"))
-                            .toList()) {
-                files.put(
-                        directory.relativize(file).toString(),
-                        Bytes.wrap(Files.readAllBytes(file)));
+            for (var file : all.filter(Files::isRegularFile)
+                    .filter(it -> !it.endsWith("lock") && !it.toString().endsWith(".tmp"))
+                    .toList()) {
+                files.put(directory.relativize(file).toString(), Bytes.wrap(Files.readAllBytes(file)));
             }
         }
         return new DataDirImage(files);

@@ -16,8 +16,7 @@ import turtlelab.node.app.maintenance.MaintenanceConfig.Retention;
 
 class MaintenanceConfigTest {
     @Test
-    void withoutFlagsThereIsEtcdsQuotaNoCompactionAndAComparisonTwiceAMinute()
-            throws ConfigException {
+    void withoutFlagsThereIsEtcdsQuotaNoCompactionAndAComparisonTwiceAMinute() throws ConfigException {
         var config = config();
         assertThat(config.quotaBytes()).isEqualTo(2_147_483_648L);
         assertThat(config.compaction()).isEmpty();
@@ -37,22 +36,15 @@ class MaintenanceConfigTest {
                 .contains(new Retention.Period(Duration.ofHours(1)));
         assertThat(config("--auto-compaction-retention=5m").compaction())
                 .contains(new Retention.Period(Duration.ofMinutes(5)));
-        assertThat(
-                        config(
-                                        "--auto-compaction-mode=revision",
-                                        "--auto-compaction-retention=1000")
-                                .compaction())
+        assertThat(config("--auto-compaction-mode=revision", "--auto-compaction-retention=1000")
+                        .compaction())
                 .contains(new Retention.Revisions(1000));
     }
 
     @ParameterizedTest
     @CsvSource({"periodic,soon", "periodic,-1", "periodic,-5m", "revision,5m", "revision,-1"})
     void anInvalidRetentionIsRejected(String mode, String retention) {
-        assertThatThrownBy(
-                        () ->
-                                config(
-                                        "--auto-compaction-mode=" + mode,
-                                        "--auto-compaction-retention=" + retention))
+        assertThatThrownBy(() -> config("--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + retention))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("error parsing CompactionRetention")
                 .hasMessageContaining(retention);

@@ -40,7 +40,8 @@ class SeededDamageIT {
     private static DataDirImage killed;
     private static List<JsonNode> data;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** Three runs and two WAL segments, so that the state has several chunks and is needed. */
     @BeforeAll
@@ -89,24 +90,21 @@ class SeededDamageIT {
             default -> Arrays.fill(bytes, at, Math.min(bytes.length, at + 512), (byte) 'x');
         }
         var refusal = start(image.with(file, bytes));
-        refusal.ifPresent(
-                it ->
-                        assertThat(it)
-                                .as("%s at %d", file, at)
-                                .contains("labctl replace")
-                                .containsAnyOf("state.mv", "wal", "identity"));
+        refusal.ifPresent(it -> assertThat(it)
+                .as("%s at %d", file, at)
+                .contains("labctl replace")
+                .containsAnyOf("state.mv", "wal", "identity"));
     }
 
     @Test
     void aDamagedHeaderOfTheNewestChunkIsNamed() throws Exception {
         var bytes = Objects.requireNonNull(stopped.files().get(STATE)).toByteArray();
-        var header =
-                Pattern.compile("chunk:(\\w+),")
-                        .matcher(new String(bytes, ISO_8859_1))
-                        .results()
-                        .filter(it -> it.start() % 4096 == 0)
-                        .max(Comparator.comparingInt(it -> Integer.parseInt(it.group(1), 16)))
-                        .orElseThrow();
+        var header = Pattern.compile("chunk:(\\w+),")
+                .matcher(new String(bytes, ISO_8859_1))
+                .results()
+                .filter(it -> it.start() % 4096 == 0)
+                .max(Comparator.comparingInt(it -> Integer.parseInt(it.group(1), 16)))
+                .orElseThrow();
         bytes[header.start()]++;
         assertThat(start(stopped.with(STATE, bytes)).orElseThrow()).contains("state.mv is damaged");
     }
@@ -114,13 +112,8 @@ class SeededDamageIT {
     @Test
     void aChangedValueIsNamed() throws Exception {
         var text = new String(Objects.requireNonNull(stopped.files().get(STATE)).raw(), ISO_8859_1);
-        assertThat(
-                        start(
-                                        stopped.with(
-                                                STATE,
-                                                text.replace("value7", "valueX")
-                                                        .getBytes(ISO_8859_1)))
-                                .orElseThrow())
+        assertThat(start(stopped.with(STATE, text.replace("value7", "valueX").getBytes(ISO_8859_1)))
+                        .orElseThrow())
                 .contains("checksum mismatch");
     }
 

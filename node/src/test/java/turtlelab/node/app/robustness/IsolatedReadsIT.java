@@ -30,8 +30,7 @@ class IsolatedReadsIT {
     /** Longer than a leader trusts the last confirmation of its quorum, for leases. */
     private static final int CONFIRMATION_MILLIS = 300;
 
-    private static final List<Read> READS =
-            """
+    private static final List<Read> READS = """
             quorum KV/Range key: 'k'
             local  KV/Range key: 'k' serializable: true
             quorum KV/RangeStream key: 'k'
@@ -69,21 +68,15 @@ class IsolatedReadsIT {
             local  /health?serializable=true "health":"true"
             quorum /readyz?verbose [+]linearizable_read ok
             local  /livez?verbose [+]serializable_read ok
-            """
-                    .lines()
-                    .map(Read::parse)
-                    .toList();
+            """.lines().map(Read::parse).toList();
 
-    private static final Set<String> WRITES =
-            Set.of(
-                    """
+    private static final Set<String> WRITES = Set.of("""
                     Put DeleteRange Compact LeaseGrant LeaseRevoke Lock Unlock Campaign Proclaim \
                     Resign MemberAdd MemberRemove MemberUpdate MemberPromote Defragment Downgrade \
                     MoveLeader AuthEnable AuthDisable UserAdd UserDelete UserChangePassword \
                     UserGrantRole UserRevokeRole RoleAdd RoleDelete RoleGrantPermission \
                     RoleRevokePermission\
-                    """
-                            .split(" "));
+                    """.split(" "));
 
     private final Metadata headers = new Metadata();
 
@@ -113,10 +106,7 @@ class IsolatedReadsIT {
             var links = new ArrayList<ThrottlingProxy>();
             for (int i = 1; i <= 2; i++) {
                 var node = running.add(new TestNode(folder, NETWORK, i));
-                links.add(
-                        running.add(
-                                ThrottlingProxy.at(
-                                        TestFork.address(NETWORK, 10 + i), node.host())));
+                links.add(running.add(ThrottlingProxy.at(TestFork.address(NETWORK, 10 + i), node.host())));
                 nodes.add(node.reachedAt(links.getLast().url()));
             }
             start(nodes);
@@ -150,15 +140,14 @@ class IsolatedReadsIT {
     private void fill(TestNode node) throws Exception {
         assertThat(node.put("k", "old")).isTrue();
         try (var client = connect(node)) {
-            for (var write :
-                    List.of(
-                            "KV/Put key: 'k' value: 'old'",
-                            "Lease/LeaseGrant ID: 1 TTL: 3600",
-                            "Election/Campaign name: 'e' lease: 1",
-                            "Auth/RoleAdd name: 'root'",
-                            "Auth/UserAdd name: 'root' password: 'pw'",
-                            "Auth/UserGrantRole user: 'root' role: 'root'",
-                            "Auth/AuthEnable ")) {
+            for (var write : List.of(
+                    "KV/Put key: 'k' value: 'old'",
+                    "Lease/LeaseGrant ID: 1 TTL: 3600",
+                    "Election/Campaign name: 'e' lease: 1",
+                    "Auth/RoleAdd name: 'root'",
+                    "Auth/UserAdd name: 'root' password: 'pw'",
+                    "Auth/UserGrantRole user: 'root' role: 'root'",
+                    "Auth/AuthEnable ")) {
                 var words = write.split(" ", 2);
                 assertThat(client.unary(words[0], words[1])).as(write).startsWith("{");
             }
@@ -197,8 +186,7 @@ class IsolatedReadsIT {
         }
     }
 
-    private ScriptGrpcClient.OpenCall open(ScriptGrpcClient client, String name, String request)
-            throws Exception {
+    private ScriptGrpcClient.OpenCall open(ScriptGrpcClient client, String name, String request) throws Exception {
         var own = new Metadata(); // a call adds to its headers
         own.merge(headers);
         var call = client.open(name, own);

@@ -51,7 +51,8 @@ final class LeaderFailureIT {
 
     private static final String LEASED = "{\"key\":\"YQ==\"}";
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
 
     private static ProcessCluster cluster;
     private final Closer running = new Closer();
@@ -131,10 +132,7 @@ final class LeaderFailureIT {
             var listener = new WatchLog("k" + i % KEYS);
             logs.add(listener);
             var from = WatchOption.builder().withRevision(2).build();
-            running.add(
-                    clients.get(i % CLIENTS)
-                            .getWatchClient()
-                            .watch(bytes(listener.key), from, listener));
+            running.add(clients.get(i % CLIENTS).getWatchClient().watch(bytes(listener.key), from, listener));
         }
         return logs;
     }
@@ -159,15 +157,14 @@ final class LeaderFailureIT {
     /** Retries until acknowledged, so a put with an unknown outcome may be applied twice. */
     private static void put(String key, String value) throws Exception {
         var json = "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value));
-        eventually(
-                () -> {
-                    for (var node : cluster.alive()) {
-                        if (node.v3("/kv/put", json).contains("\"revision\"")) {
-                            return true;
-                        }
-                    }
-                    return false;
-                });
+        eventually(() -> {
+            for (var node : cluster.alive()) {
+                if (node.v3("/kv/put", json).contains("\"revision\"")) {
+                    return true;
+                }
+            }
+            return false;
+        });
     }
 
     /**
@@ -178,18 +175,14 @@ final class LeaderFailureIT {
     private static void awaitAllEvents(Client reader, List<WatchLog> logs) throws Exception {
         var pairs = new ArrayList<KeyValue>();
         for (int key = 0; key < KEYS; key++) {
-            var answer =
-                    reader.getKVClient()
-                            .get(bytes("k" + key))
-                            .get(TestTimeouts.seconds(60), TimeUnit.SECONDS);
+            var answer = reader.getKVClient().get(bytes("k" + key)).get(TestTimeouts.seconds(60), TimeUnit.SECONDS);
             pairs.add(answer.getKvs().getFirst());
         }
         for (int i = 0; i < WATCHES; i++) {
             var listener = logs.get(i);
             var pair = pairs.get(i % KEYS);
             eventually(
-                    "that watch %d heard all %d versions of %s"
-                            .formatted(i, pair.getVersion(), listener.key),
+                    "that watch %d heard all %d versions of %s".formatted(i, pair.getVersion(), listener.key),
                     () -> listener.revisions.size() >= pair.getVersion());
             assertThat(List.copyOf(listener.revisions))
                     .as(listener.key)
@@ -203,9 +196,13 @@ final class LeaderFailureIT {
     }
 
     private Client client() {
-        var urls = cluster.nodes().stream().map(node -> URI.create(node.clientUrl())).toList();
-        return running.add(
-                Client.builder().endpoints(urls).loadBalancerPolicy("round_robin").build());
+        var urls = cluster.nodes().stream()
+                .map(node -> URI.create(node.clientUrl()))
+                .toList();
+        return running.add(Client.builder()
+                .endpoints(urls)
+                .loadBalancerPolicy("round_robin")
+                .build());
     }
 
     private static ByteSequence bytes(String text) {

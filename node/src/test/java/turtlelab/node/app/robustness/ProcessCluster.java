@@ -49,17 +49,15 @@ final class ProcessCluster implements AutoCloseable {
     /** The index of the leader in the list of nodes, once there is one. */
     int leader() {
         var leader = new AtomicInteger();
-        eventually(
-                "somebody leads",
-                () -> {
-                    for (int i : processes.keySet()) {
-                        leader.set(i);
-                        if (leads(nodes.get(i))) {
-                            return true;
-                        }
-                    }
-                    return false;
-                });
+        eventually("somebody leads", () -> {
+            for (int i : processes.keySet()) {
+                leader.set(i);
+                if (leads(nodes.get(i))) {
+                    return true;
+                }
+            }
+            return false;
+        });
         return leader.get();
     }
 

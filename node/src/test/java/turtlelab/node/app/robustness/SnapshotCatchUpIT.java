@@ -35,11 +35,11 @@ import turtlelab.node.state.mvcc.Operation;
 @StartsCluster
 final class SnapshotCatchUpIT {
     private static final int PUTS = 200;
-    private static final String SNAPSHOTS_RECEIVED =
-            "etcd_snap_db_save_total_duration_seconds_count [1-9]";
+    private static final String SNAPSHOTS_RECEIVED = "etcd_snap_db_save_total_duration_seconds_count [1-9]";
     private static final Map<String, Long> STARTS = Map.of("new", 0L, "old", 2L, "later", 150L);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Closer running = new Closer();
 
@@ -50,8 +50,7 @@ final class SnapshotCatchUpIT {
 
     @Test
     void watchesOnAFollowerThatInstallsASnapshotSeeEveryEventOnce() throws Exception {
-        var proxy =
-                running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
+        var proxy = running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
         var nodes = start(proxy);
         var follower = nodes.getLast();
         var heard = watch(follower);
@@ -81,15 +80,11 @@ final class SnapshotCatchUpIT {
 
     @Test
     void aSnapshotOverASlowLinkIsSentOnceAndHeartbeatsKeepArriving() throws Exception {
-        var proxy =
-                running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
+        var proxy = running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
         var nodes = start(proxy);
         var follower = nodes.getLast().node().replica();
         proxy.block();
-        eventually(
-                () ->
-                        !follower.status()
-                                .hasLeader()); // or it may miss it a moment later. A follower that
+        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later. A follower that
         // still counts as active is offered an early
         // snapshot, and needs a second.
         eventually(() -> !leader(nodes).status().progress().get(follower.self()).recentlyActive());
@@ -99,11 +94,10 @@ final class SnapshotCatchUpIT {
 
         proxy.open(250_000);
         eventually(() -> follower.status().hasLeader());
-        eventually(
-                () -> {
-                    changes.add(follower.status().leader() + " in " + follower.status().term());
-                    return follower.status().appliedIndex() >= last;
-                });
+        eventually(() -> {
+            changes.add(follower.status().leader() + " in " + follower.status().term());
+            return follower.status().appliedIndex() >= last;
+        });
         assertThat(nodes.getLast().fetch("/metrics")).containsPattern(SNAPSHOTS_RECEIVED);
         assertThat(proxy.bytesForwarded()).isBetween(PUTS * 5_000L, PUTS * 5_400L);
         assertThat(changes).as("leaders").hasSize(1);
@@ -111,25 +105,21 @@ final class SnapshotCatchUpIT {
     }
 
     private Map<String, List<Long>> watch(TestNode node) {
-        var client = running.add(Client.builder().endpoints(URI.create(node.clientUrl())).build());
+        var client = running.add(
+                Client.builder().endpoints(URI.create(node.clientUrl())).build());
         return STARTS.entrySet().stream()
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey, start -> watch(client, start.getValue())));
+                .collect(Collectors.toMap(Map.Entry::getKey, start -> watch(client, start.getValue())));
     }
 
     private List<Long> watch(Client client, long start) {
         var revisions = new CopyOnWriteArrayList<Long>();
-        var options = WatchOption.builder().withRevision(start).withCreateNotify(true).build();
+        var options =
+                WatchOption.builder().withRevision(start).withCreateNotify(true).build();
         var created = new CopyOnWriteArrayList<Boolean>();
-        var listener =
-                Watch.listener(
-                        answer -> {
-                            created.add(answer.isCreatedNotify());
-                            answer.getEvents()
-                                    .forEach(
-                                            it -> revisions.add(it.getKeyValue().getModRevision()));
-                        });
+        var listener = Watch.listener(answer -> {
+            created.add(answer.isCreatedNotify());
+            answer.getEvents().forEach(it -> revisions.add(it.getKeyValue().getModRevision()));
+        });
         var key = ByteSequence.from("k", UTF_8);
         running.add(client.getWatchClient().watch(key, options, listener));
         eventually(() -> created.contains(true));
@@ -172,7 +162,8 @@ final class SnapshotCatchUpIT {
         var last = nodes.getLast().node().replica();
         if (last.status().role() == RaftRole.LEADER) {
             last.transferLeadership(nodes.getFirst().node().replica().self()).join();
-            eventually(() -> last.status().role() != RaftRole.LEADER && last.status().hasLeader());
+            eventually(() ->
+                    last.status().role() != RaftRole.LEADER && last.status().hasLeader());
         }
         return nodes;
     }

@@ -36,8 +36,7 @@ final class ThrottlingProxy implements AutoCloseable {
     /** Starts an unrestricted proxy from the peer port of one address to that of another. */
     static ThrottlingProxy at(String host, String target) throws IOException {
         var listener = new ServerSocket();
-        listener.setReceiveBufferSize(
-                2 * CHUNK); // A throttled link must not buffer much in advance.
+        listener.setReceiveBufferSize(2 * CHUNK); // A throttled link must not buffer much in advance.
         listener.bind(new InetSocketAddress(host, PORT), BACKLOG);
         var proxy = new ThrottlingProxy(listener, target);
         Thread.ofVirtual().name("gate").start(proxy::acceptAll);

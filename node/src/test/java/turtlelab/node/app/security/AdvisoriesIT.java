@@ -65,8 +65,7 @@ class AdvisoriesIT {
     @ValueSource(strings = {"NOSPACE", "CORRUPT"})
     @DisplayName("etcd 22386")
     void neitherAnAlarmNorARestartBypassesAuthorization(String kind) throws Exception {
-        root.postOk(
-                "maintenance/alarm", "{'action':'ACTIVATE','memberID':1,'alarm':'" + kind + "'}");
+        root.postOk("maintenance/alarm", "{'action':'ACTIVATE','memberID':1,'alarm':'" + kind + "'}");
         for (int i = 0; i < 2; i++) {
             assertThat(alice.post("kv/deleterange", "{'key':<secret>}")).contains(DENIED);
             assertThat(alice.post("auth/disable", "{}")).contains(DENIED);
@@ -75,8 +74,7 @@ class AdvisoriesIT {
             eventually(() -> nobody.get("/health?exclude=" + kind).contains("true"));
             logIn();
         }
-        root.postOk(
-                "maintenance/alarm", "{'action':'DEACTIVATE','memberID':1,'alarm':'" + kind + "'}");
+        root.postOk("maintenance/alarm", "{'action':'DEACTIVATE','memberID':1,'alarm':'" + kind + "'}");
     }
 
     @ParameterizedTest
@@ -101,11 +99,10 @@ class AdvisoriesIT {
     @DisplayName("CVE-2026-73499")
     void permissionForOneKeyAllowsNoOpenEndedWatch() throws Exception {
         var request = "{'create_request':{'key':<one>,'range_end':'AA=='}}";
-        assertThat(
-                        List.of(
-                                alice.call(WatchGrpc.getWatchMethod(), request),
-                                alice.post("watch", request),
-                                bySocket(request)))
+        assertThat(List.of(
+                        alice.call(WatchGrpc.getWatchMethod(), request),
+                        alice.post("watch", request),
+                        bySocket(request)))
                 .allMatch(it -> it.contains(DENIED));
         assertThat(bySocket("{'create_request':{'key':<one>}}"))
                 .contains("created")
@@ -114,19 +111,16 @@ class AdvisoriesIT {
 
     private String bySocket(String request) throws Exception {
         var answer = new CompletableFuture<String>();
-        var listener =
-                new WebSocket.Listener() {
-                    @Override
-                    public CompletableFuture<?> onText(
-                            WebSocket socket, CharSequence text, boolean last) {
-                        answer.complete(text.toString());
-                        return answer;
-                    }
-                };
-        var http =
-                HttpClient.newBuilder()
-                        .sslContext(lab.authority.issue("").read().context())
-                        .build();
+        var listener = new WebSocket.Listener() {
+            @Override
+            public CompletableFuture<?> onText(WebSocket socket, CharSequence text, boolean last) {
+                answer.complete(text.toString());
+                return answer;
+            }
+        };
+        var http = HttpClient.newBuilder()
+                .sslContext(lab.authority.issue("").read().context())
+                .build();
         try {
             http.newWebSocketBuilder()
                     .subprotocols("Bearer", alice.token())
@@ -150,8 +144,7 @@ class AdvisoriesIT {
     @Test
     @DisplayName("RoleGrantPermission without perm")
     void aMissingPermissionIsRefused() throws Exception {
-        assertThat(root.post("auth/role/grant", "{'name':'alice'}"))
-                .contains("permission not given");
+        assertThat(root.post("auth/role/grant", "{'name':'alice'}")).contains("permission not given");
     }
 
     @Test
@@ -159,9 +152,8 @@ class AdvisoriesIT {
     void aForgedTokenIsRejectedAndNeverBecomesAnEntry() throws Exception {
         long before = node.node().replica().status().lastIndex();
         for (int i = 0; i < 1000; i++) {
-            assertThat(
-                            nobody.with("aaaaaaaaaaaaaaaa." + (i % 2 == 0 ? 99_999_999 : 9999))
-                                    .post("kv/put", "{'key':<a>}"))
+            assertThat(nobody.with("aaaaaaaaaaaaaaaa." + (i % 2 == 0 ? 99_999_999 : 9999))
+                            .post("kv/put", "{'key':<a>}"))
                     .contains(INVALID);
         }
         assertThat(node.node().replica().status().lastIndex()).isLessThan(before + 100);
@@ -191,8 +183,7 @@ class AdvisoriesIT {
     @Test
     void aUserWithoutPasswordCannotLogInByAnEmptyOne() throws Exception {
         root.postOk("auth/user/add", "{'name':'carl','options':{'no_password':true}}");
-        assertThat(nobody.post("auth/authenticate", "{'name':'carl'}"))
-                .contains("no password user");
+        assertThat(nobody.post("auth/authenticate", "{'name':'carl'}")).contains("no password user");
     }
 
     @Test
@@ -209,38 +200,31 @@ class AdvisoriesIT {
 
     @Test
     void version2ChangesNoMembers() throws Exception {
-        assertThat(
-                        SimpleHttp.send(
-                                        SimpleHttp.Request.delete(
-                                                node.clientUrl() + "/v2/members/1"),
-                                        AuthTestClient.TIMEOUT)
-                                .body())
+        assertThat(SimpleHttp.send(
+                                SimpleHttp.Request.delete(node.clientUrl() + "/v2/members/1"), AuthTestClient.TIMEOUT)
+                        .body())
                 .contains(NO_USER);
     }
 
     @Test
     void jetcdAuthenticatesByCertificateAndPassword() throws Exception {
         var tls = lab.authority.issue("").read();
-        var ssl =
-                GrpcSslContexts.forClient()
-                        .keyManager(tls.keyManagers()[0])
-                        .trustManager(tls.trustManager())
-                        .build();
-        try (var client =
-                Client.builder()
-                        .endpoints(TlsClusterFixture.url(node, 2379))
-                        .authority(node.host())
-                        .sslContext(ssl)
-                        .user(ByteSequence.from("alice", UTF_8))
-                        .password(ByteSequence.from(AuthTestClient.password("alice"), UTF_8))
-                        .build()) {
+        var ssl = GrpcSslContexts.forClient()
+                .keyManager(tls.keyManagers()[0])
+                .trustManager(tls.trustManager())
+                .build();
+        try (var client = Client.builder()
+                .endpoints(TlsClusterFixture.url(node, 2379))
+                .authority(node.host())
+                .sslContext(ssl)
+                .user(ByteSequence.from("alice", UTF_8))
+                .password(ByteSequence.from(AuthTestClient.password("alice"), UTF_8))
+                .build()) {
             var keys = client.getKVClient();
             keys.put(ByteSequence.from("app/j", UTF_8), ByteSequence.EMPTY)
                     .get(TestTimeouts.seconds(60), TimeUnit.SECONDS);
-            assertThatThrownBy(
-                            () ->
-                                    keys.get(ByteSequence.from("secret", UTF_8))
-                                            .get(TestTimeouts.seconds(60), TimeUnit.SECONDS))
+            assertThatThrownBy(() -> keys.get(ByteSequence.from("secret", UTF_8))
+                            .get(TestTimeouts.seconds(60), TimeUnit.SECONDS))
                     .hasMessageContaining(DENIED);
         }
     }

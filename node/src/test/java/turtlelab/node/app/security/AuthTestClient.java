@@ -46,12 +46,8 @@ record AuthTestClient(String url, Tls tls, String token) {
     static String json(String text) {
         return Pattern.compile("<([^>]*)>")
                 .matcher(text.replace('\'', '"'))
-                .replaceAll(
-                        it ->
-                                '"'
-                                        + Base64.getEncoder()
-                                                .encodeToString(it.group(1).getBytes(UTF_8))
-                                        + '"');
+                .replaceAll(it ->
+                        '"' + Base64.getEncoder().encodeToString(it.group(1).getBytes(UTF_8)) + '"');
     }
 
     static String password(String user) {
@@ -67,14 +63,10 @@ record AuthTestClient(String url, Tls tls, String token) {
     }
 
     AuthTestClient as(String user) throws IOException {
-        return with(
-                Json.read(
-                                postOk(
-                                        "auth/authenticate",
-                                        "{'name':'%s','password':'%s'}"
-                                                .formatted(user, password(user))))
-                        .path("token")
-                        .asText());
+        return with(Json.read(
+                        postOk("auth/authenticate", "{'name':'%s','password':'%s'}".formatted(user, password(user))))
+                .path("token")
+                .asText());
     }
 
     String get(String path) throws IOException {
@@ -98,12 +90,8 @@ record AuthTestClient(String url, Tls tls, String token) {
         connection.setRequestProperty("Grpc-Metadata-Token", token);
         connection.setDoOutput(true);
         connection.getOutputStream().write(json(request).getBytes(UTF_8));
-        return new BufferedReader(
-                new InputStreamReader(
-                        connection.getResponseCode() < 400
-                                ? connection.getInputStream()
-                                : connection.getErrorStream(),
-                        UTF_8));
+        return new BufferedReader(new InputStreamReader(
+                connection.getResponseCode() < 400 ? connection.getInputStream() : connection.getErrorStream(), UTF_8));
     }
 
     String postOk(String path, String request) throws IOException {
@@ -134,20 +122,15 @@ record AuthTestClient(String url, Tls tls, String token) {
         JsonFormat.parser().merge(json(request), message);
         var headers = new Metadata();
         headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
-        headers.put(
-                Metadata.Key.of("certified-bin", Metadata.BINARY_BYTE_MARSHALLER),
-                "root".getBytes(UTF_8));
+        headers.put(Metadata.Key.of("certified-bin", Metadata.BINARY_BYTE_MARSHALLER), "root".getBytes(UTF_8));
         var channel = channel();
         try {
-            return String.valueOf(
-                    ClientCalls.blockingServerStreamingCall(
-                                    ClientInterceptors.intercept(
-                                            channel,
-                                            MetadataUtils.newAttachHeadersInterceptor(headers)),
-                                    method,
-                                    CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT),
-                                    method.parseRequest(message.build().toByteString().newInput()))
-                            .next());
+            return String.valueOf(ClientCalls.blockingServerStreamingCall(
+                            ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
+                            method,
+                            CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT),
+                            method.parseRequest(message.build().toByteString().newInput()))
+                    .next());
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() + " " + e.getStatus().getDescription();
         } finally {

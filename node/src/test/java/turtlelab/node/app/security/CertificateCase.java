@@ -40,8 +40,7 @@ final class CertificateCase {
     /** Part of the message with which it is rejected as a server. */
     final String reason;
 
-    final TestCertificate leaf =
-            new TestCertificate("CN=localhost").names("DNS:localhost", "IP:127.0.0.1");
+    final TestCertificate leaf = new TestCertificate("CN=localhost").names("DNS:localhost", "IP:127.0.0.1");
     final List<TestCertificate> trusted = new ArrayList<>();
     String host = "127.0.0.1";
 
@@ -64,13 +63,11 @@ final class CertificateCase {
         return row(name, ALL, "", change);
     }
 
-    private static CertificateCase rejected(
-            String name, String reason, Consumer<CertificateCase> change) {
+    private static CertificateCase rejected(String name, String reason, Consumer<CertificateCase> change) {
         return row(name, "", reason, change);
     }
 
-    private static CertificateCase row(
-            String name, String roles, String reason, Consumer<CertificateCase> change) {
+    private static CertificateCase row(String name, String roles, String reason, Consumer<CertificateCase> change) {
         var row = new CertificateCase(name, roles, reason);
         change.accept(row);
         return row;
@@ -105,26 +102,18 @@ final class CertificateCase {
 
     private static List<CertificateCase> issuers() {
         return List.of(
-                rejected(
-                        "path length of an intermediate",
-                        "path length",
-                        it -> {
-                            it.intermediate()
-                                    .with(Extension.basicConstraints, new BasicConstraints(0));
-                            it.intermediate();
-                        }),
-                accepted(
-                        "two intermediates",
-                        it -> {
-                            it.intermediate();
-                            it.intermediate();
-                        }),
+                rejected("path length of an intermediate", "path length", it -> {
+                    it.intermediate().with(Extension.basicConstraints, new BasicConstraints(0));
+                    it.intermediate();
+                }),
+                accepted("two intermediates", it -> {
+                    it.intermediate();
+                    it.intermediate();
+                }),
                 accepted("intermediate", CertificateCase::intermediate),
                 accepted("trusted intermediate", it -> it.trusted.set(0, it.intermediate())),
                 accepted("trusted leaf", it -> it.trusted.set(0, it.leaf)),
-                accepted(
-                        "two roots of one name",
-                        it -> it.rootCopy().keys = CertificateIssuer.newKeys()),
+                accepted("two roots of one name", it -> it.rootCopy().keys = CertificateIssuer.newKeys()),
                 rejected("unknown root", "unknown authority", it -> it.trusted.clear()),
                 rejected(
                         "root with another key",
@@ -137,11 +126,9 @@ final class CertificateCase {
         var unknown = new ASN1ObjectIdentifier("1.2.3.4");
         return List.of(
                 accepted("version 1 root", it -> it.root.without(basic)),
-                rejected("version 1 intermediate", NO_CA, it -> it.intermediate().without(basic)),
                 rejected(
-                        "root is no CA",
-                        NO_CA,
-                        it -> it.root.with(basic, new BasicConstraints(false))),
+                        "version 1 intermediate", NO_CA, it -> it.intermediate().without(basic)),
+                rejected("root is no CA", NO_CA, it -> it.root.with(basic, new BasicConstraints(false))),
                 rejected(
                         "intermediate is no CA",
                         NO_CA,
@@ -151,21 +138,12 @@ final class CertificateCase {
                         NO_CA,
                         it -> it.root.with(Extension.keyUsage, new KeyUsage(KeyUsage.cRLSign))),
                 accepted("path length kept", it -> it.root.with(basic, new BasicConstraints(0))),
-                rejected(
-                        "path length exceeded",
-                        "path length",
-                        it -> {
-                            it.root.with(basic, new BasicConstraints(0));
-                            it.intermediate();
-                        }),
-                rejected(
-                        "unknown extension in root",
-                        "critical",
-                        it -> it.root.with(unknown, true, DERNull.INSTANCE)),
-                rejected(
-                        "unknown extension in leaf",
-                        "critical",
-                        it -> it.leaf.with(unknown, true, DERNull.INSTANCE)));
+                rejected("path length exceeded", "path length", it -> {
+                    it.root.with(basic, new BasicConstraints(0));
+                    it.intermediate();
+                }),
+                rejected("unknown extension in root", "critical", it -> it.root.with(unknown, true, DERNull.INSTANCE)),
+                rejected("unknown extension in leaf", "critical", it -> it.leaf.with(unknown, true, DERNull.INSTANCE)));
     }
 
     private static List<CertificateCase> usages() {
@@ -173,31 +151,21 @@ final class CertificateCase {
         return List.of(
                 row("server leaf", "server", "", it -> it.leaf.usages(id_kp_serverAuth)),
                 row("client leaf", CALLER, USAGE, it -> it.leaf.usages(id_kp_clientAuth)),
-                row(
-                        "server intermediate",
-                        "server",
-                        "",
-                        it -> it.intermediate().usages(id_kp_serverAuth)),
+                row("server intermediate", "server", "", it -> it.intermediate().usages(id_kp_serverAuth)),
                 row("client root", CALLER, USAGE, it -> it.root.usages(id_kp_clientAuth)),
                 accepted("any usage", it -> it.leaf.usages(anyExtendedKeyUsage)),
-                row(
-                        "self-signed server",
-                        "server",
-                        "",
-                        it -> {
-                            it.leaf.issuer = null;
-                            it.leaf.usages(id_kp_serverAuth);
-                            it.trusted.set(0, it.leaf);
-                        }),
+                row("self-signed server", "server", "", it -> {
+                    it.leaf.issuer = null;
+                    it.leaf.usages(id_kp_serverAuth);
+                    it.trusted.set(0, it.leaf);
+                }),
                 accepted(
-                        "no digitalSignature",
-                        it -> it.leaf.with(Extension.keyUsage, encipherment).keys = keys("RSA")),
+                        "no digitalSignature", it -> it.leaf.with(Extension.keyUsage, encipherment).keys = keys("RSA")),
                 accepted(
                         "nsCertType",
-                        it ->
-                                it.leaf.with(
-                                        MiscObjectIdentifiers.netscapeCertType,
-                                        new NetscapeCertType(NetscapeCertType.sslClient))));
+                        it -> it.leaf.with(
+                                MiscObjectIdentifiers.netscapeCertType,
+                                new NetscapeCertType(NetscapeCertType.sslClient))));
     }
 
     private static List<CertificateCase> algorithms() {
@@ -209,129 +177,81 @@ final class CertificateCase {
                 accepted("RSA root", it -> it.root.keys = keys("RSA")),
                 accepted("Ed25519 root", it -> it.root.keys = keys("Ed25519")),
                 rejected("SHA-1 leaf", "insecure algorithm", it -> it.leaf.digest = "SHA1"),
-                rejected(
-                        "SHA-1 intermediate",
-                        "insecure algorithm",
-                        it -> it.intermediate().digest = "SHA1"),
-                rejected(
-                        "MD5",
-                        "insecure algorithm",
-                        it -> {
-                            it.root.keys = keys("RSA");
-                            it.leaf.digest = "MD5";
-                        }));
+                rejected("SHA-1 intermediate", "insecure algorithm", it -> it.intermediate().digest = "SHA1"),
+                rejected("MD5", "insecure algorithm", it -> {
+                    it.root.keys = keys("RSA");
+                    it.leaf.digest = "MD5";
+                }));
     }
 
     private static List<CertificateCase> names() {
         return List.of(
                 accepted("host name", it -> it.host = "localhost"),
-                row(
-                        "other address",
-                        "client",
-                        "not for this host",
-                        it -> it.leaf.names("IP:127.0.0.9")),
-                row(
-                        "address as DNS name",
-                        CALLER,
-                        "IP:127.0.0.1",
-                        it -> it.leaf.names("DNS:127.0.0.1")),
-                row(
-                        "common name only",
-                        CALLER,
-                        "DNS:localhost",
-                        it -> {
-                            it.leaf.without(Extension.subjectAlternativeName);
-                            it.host = "localhost";
-                        }));
+                row("other address", "client", "not for this host", it -> it.leaf.names("IP:127.0.0.9")),
+                row("address as DNS name", CALLER, "IP:127.0.0.1", it -> it.leaf.names("DNS:127.0.0.1")),
+                row("common name only", CALLER, "DNS:localhost", it -> {
+                    it.leaf.without(Extension.subjectAlternativeName);
+                    it.host = "localhost";
+                }));
     }
 
     private static List<CertificateCase> nameConstraints() {
         var constraints = Extension.nameConstraints;
         return List.of(
                 rejected("name not permitted", NAME, it -> permit(it.root, "DNS:.pond.test")),
-                rejected(
-                        "intermediate does not permit",
-                        NAME,
-                        it -> permit(it.intermediate(), "DNS:.pond.test")),
+                rejected("intermediate does not permit", NAME, it -> permit(it.intermediate(), "DNS:.pond.test")),
                 rejected("address not permitted", NAME, it -> permit(it.root, "IP:10.0.0.0/8")),
                 rejected(
                         "name excluded",
                         NAME,
-                        it ->
-                                it.root.with(
-                                        constraints,
-                                        new NameConstraints(null, subtree("DNS:localhost")))),
-                accepted(
-                        "common name below an intermediate",
-                        it -> {
-                            permit(it.intermediate(), "DNS:.pond.test");
-                            it.leaf.names("IP:127.0.0.1");
-                        }),
-                rejected(
-                        "subject constraint",
-                        "critical",
-                        it -> permit(it.intermediate(), "dirName:O=pond")));
+                        it -> it.root.with(constraints, new NameConstraints(null, subtree("DNS:localhost")))),
+                accepted("common name below an intermediate", it -> {
+                    permit(it.intermediate(), "DNS:.pond.test");
+                    it.leaf.names("IP:127.0.0.1");
+                }),
+                rejected("subject constraint", "critical", it -> permit(it.intermediate(), "dirName:O=pond")));
     }
 
     private static List<CertificateCase> nameMatching() {
         var constraints = Extension.nameConstraints;
         return List.of(
-                rejected(
-                        "wildcard covers an excluded name",
-                        NAME,
-                        it -> {
-                            it.root.with(
-                                    constraints,
-                                    new NameConstraints(null, subtree("DNS:bad.pond.test")));
-                            it.leaf.names("DNS:*.pond.test", "IP:127.0.0.1");
-                            it.olderEtcdAccepts = true;
-                        }),
-                rejected(
-                        "name of an intermediate not permitted",
-                        NAME,
-                        it -> {
-                            permit(it.root, "DNS:.pond.test");
-                            it.intermediate().names("DNS:other.test");
-                            it.olderEtcdAccepts = true;
-                            it.leaf.names("IP:127.0.0.1");
-                        }),
-                accepted(
-                        "e-mail address in a subdomain",
-                        it -> {
-                            permit(it.root, "email:pond.test");
-                            it.leaf.names("email:ann@a.pond.test", "IP:127.0.0.1");
-                        }),
-                accepted(
-                        "URI in a subdomain",
-                        it -> {
-                            permit(it.root, "URI:pond.test");
-                            it.leaf.names("URI:spiffe://a.pond.test/ann", "IP:127.0.0.1");
-                        }),
-                rejected(
-                        "URI in another domain",
-                        NAME,
-                        it -> {
-                            permit(it.root, "URI:pond.test");
-                            it.leaf.names("URI:spiffe://apond.test/ann", "IP:127.0.0.1");
-                        }));
+                rejected("wildcard covers an excluded name", NAME, it -> {
+                    it.root.with(constraints, new NameConstraints(null, subtree("DNS:bad.pond.test")));
+                    it.leaf.names("DNS:*.pond.test", "IP:127.0.0.1");
+                    it.olderEtcdAccepts = true;
+                }),
+                rejected("name of an intermediate not permitted", NAME, it -> {
+                    permit(it.root, "DNS:.pond.test");
+                    it.intermediate().names("DNS:other.test");
+                    it.olderEtcdAccepts = true;
+                    it.leaf.names("IP:127.0.0.1");
+                }),
+                accepted("e-mail address in a subdomain", it -> {
+                    permit(it.root, "email:pond.test");
+                    it.leaf.names("email:ann@a.pond.test", "IP:127.0.0.1");
+                }),
+                accepted("URI in a subdomain", it -> {
+                    permit(it.root, "URI:pond.test");
+                    it.leaf.names("URI:spiffe://a.pond.test/ann", "IP:127.0.0.1");
+                }),
+                rejected("URI in another domain", NAME, it -> {
+                    permit(it.root, "URI:pond.test");
+                    it.leaf.names("URI:spiffe://apond.test/ann", "IP:127.0.0.1");
+                }));
     }
 
     private static List<CertificateCase> permittedNames() {
         return List.of(
                 accepted("address permitted", it -> permit(it.root, "IP:127.0.0.0/8")),
-                accepted(
-                        "name permitted",
-                        it -> {
-                            permit(it.root, "DNS:.pond.test");
-                            permit(it.intermediate(), "DNS:.pond.test");
-                            it.leaf.names("DNS:a.pond.test", "IP:127.0.0.1");
-                        }),
-                accepted(
-                        "common name is unconstrained",
-                        it -> {
-                            permit(it.root, "DNS:.pond.test");
-                            it.leaf.names("IP:127.0.0.1");
-                        }));
+                accepted("name permitted", it -> {
+                    permit(it.root, "DNS:.pond.test");
+                    permit(it.intermediate(), "DNS:.pond.test");
+                    it.leaf.names("DNS:a.pond.test", "IP:127.0.0.1");
+                }),
+                accepted("common name is unconstrained", it -> {
+                    permit(it.root, "DNS:.pond.test");
+                    it.leaf.names("IP:127.0.0.1");
+                }));
     }
 
     private static void permit(TestCertificate ca, String name) {
@@ -366,9 +286,7 @@ final class CertificateCase {
         byte[] keyId = {1, 2, 3};
         var issuer = new GeneralNames(new GeneralName(root.subject));
         root.with(Extension.subjectKeyIdentifier, new SubjectKeyIdentifier(keyId));
-        leaf.with(
-                Extension.authorityKeyIdentifier,
-                new AuthorityKeyIdentifier(keyId, issuer, BigInteger.TEN));
+        leaf.with(Extension.authorityKeyIdentifier, new AuthorityKeyIdentifier(keyId, issuer, BigInteger.TEN));
     }
 
     private static KeyPair keys(String algorithm) {

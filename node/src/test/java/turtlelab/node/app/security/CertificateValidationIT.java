@@ -48,7 +48,10 @@ class CertificateValidationIT {
     private static final int NETWORK = 243;
     private static final TestCertificate CA = TestCertificate.ca("nodes");
     private static final Closer PROCESSES = new Closer();
-    @TempDir static Path folder;
+
+    @TempDir
+    static Path folder;
+
     private static TestNode turtled;
     private static TestNode etcd;
     private static boolean isEtcdStarted;
@@ -56,16 +59,12 @@ class CertificateValidationIT {
     @BeforeAll
     static void start() throws Exception {
         var roots = Stream.concat(Stream.of(CA), TABLE.stream().flatMap(it -> it.trusted.stream()));
-        save(
-                "ca",
-                new CertifiedKey(
-                        roots.map(TestCertificate::certificate).toList(), CA.keys.getPrivate()));
+        save("ca", new CertifiedKey(roots.map(TestCertificate::certificate).toList(), CA.keys.getPrivate()));
         turtled = new TestNode(folder, NETWORK, 1);
         etcd = new TestNode(folder, NETWORK, 2);
         save("node", issue("IP:" + turtled.host(), "IP:" + etcd.host()));
         Files.writeString(
-                folder.resolve("hosts"),
-                "127.0.0.1 localhost a.pond.test # a.lake.test\n127.0.0.9 b.lake.test\n");
+                folder.resolve("hosts"), "127.0.0.1 localhost a.pond.test # a.lake.test\n127.0.0.9 b.lake.test\n");
         launch(
                 turtled,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -112,14 +111,13 @@ class CertificateValidationIT {
         var _ = RealComponents.etcd35(); // .ci/full makes it the etcd of all tests
         startEtcdOnce();
         assertThat(roles(etcd, row, false)).isEmpty();
-        assertThat(
-                        roles(
-                                etcd,
-                                TABLE.stream()
-                                        .filter(it -> it.reason.isEmpty())
-                                        .findFirst()
-                                        .orElseThrow(),
-                                false))
+        assertThat(roles(
+                        etcd,
+                        TABLE.stream()
+                                .filter(it -> it.reason.isEmpty())
+                                .findFirst()
+                                .orElseThrow(),
+                        false))
                 .isEqualTo("client peer");
     }
 
@@ -142,9 +140,7 @@ class CertificateValidationIT {
     @NeedsEtcd
     void aClientCertificateMayHave900Names() throws Exception {
         startEtcdOnce();
-        var names =
-                IntStream.range(0, 900)
-                        .mapToObj("DNS:member-%d.etcd.default.svc.cluster.test"::formatted);
+        var names = IntStream.range(0, 900).mapToObj("DNS:member-%d.etcd.default.svc.cluster.test"::formatted);
         save("large", issue(names.toArray(String[]::new)));
         assertThat(etcdctlLists(TlsClusterFixture.url(etcd, 2379), "large")).isTrue();
         assertThat(etcdctlLists(TlsClusterFixture.url(turtled, 2379), "large")).isTrue();
@@ -174,25 +170,22 @@ class CertificateValidationIT {
         node.flags(node.entry()).forEach(it -> command.add(it.replace("http:", "https:")));
         command.add("--enable-v2");
         for (var side : List.of("--", "--peer-")) {
-            command.addAll(
-                    List.of(
-                            side + "cert-file=" + file("node.pem"),
-                            side + "key-file=" + file("node.key"),
-                            side + "trusted-ca-file=" + file("ca.pem"),
-                            side + "client-cert-auth"));
+            command.addAll(List.of(
+                    side + "cert-file=" + file("node.pem"),
+                    side + "key-file=" + file("node.key"),
+                    side + "trusted-ca-file=" + file("ca.pem"),
+                    side + "client-cert-auth"));
         }
         run(command);
         var client = issue("IP:127.0.0.1");
-        eventually(
-                () -> responds(node, 2379, client, "node") && responds(node, 2380, client, "node"));
+        eventually(() -> responds(node, 2379, client, "node") && responds(node, 2380, client, "node"));
     }
 
     private static Process run(List<String> command) throws IOException {
-        var builder =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
+        var builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
         builder.environment().clear();
         builder.environment().put("ETCDCTL_API", "2"); // v3 redials until its deadline
         var process = builder.start();
@@ -201,19 +194,18 @@ class CertificateValidationIT {
     }
 
     private static boolean etcdctlLists(String url, String client) throws Exception {
-        var process =
-                run(
-                        List.of(
-                                RealComponents.etcdctl(),
-                                "--no-sync",
-                                "--timeout=50s",
-                                "--total-timeout=50s",
-                                "--endpoints=" + url,
-                                "--ca-file=" + file("ca.pem"),
-                                "--cert-file=" + file(client + ".pem"),
-                                "--key-file=" + file(client + ".key"),
-                                "ls"));
-        assertThat(process.waitFor(AuthTestClient.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        var process = run(List.of(
+                RealComponents.etcdctl(),
+                "--no-sync",
+                "--timeout=50s",
+                "--total-timeout=50s",
+                "--endpoints=" + url,
+                "--ca-file=" + file("ca.pem"),
+                "--cert-file=" + file(client + ".pem"),
+                "--key-file=" + file(client + ".key"),
+                "ls"));
+        assertThat(process.waitFor(AuthTestClient.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
         return process.exitValue() == 0;
     }
 
@@ -223,19 +215,14 @@ class CertificateValidationIT {
         return (client + peer + (asServer ? "server" : "")).strip();
     }
 
-    private static boolean responds(
-            TestNode node, int port, CertifiedKey client, String serverName) {
+    private static boolean responds(TestNode node, int port, CertifiedKey client, String serverName) {
         var sockets = presenting(client).context().getSocketFactory();
-        try (var socket =
-                (SSLSocket)
-                        sockets.createSocket(
-                                node.host(), port, InetAddress.ofLiteral("127.0.0.1"), 0)) {
+        try (var socket = (SSLSocket) sockets.createSocket(node.host(), port, InetAddress.ofLiteral("127.0.0.1"), 0)) {
             var parameters = socket.getSSLParameters();
             parameters.setServerNames(List.of(new SNIServerName(0, serverName.getBytes(UTF_8)) {}));
             socket.setSSLParameters(parameters);
             socket.setSoTimeout((int) AuthTestClient.TIMEOUT.toMillis());
-            socket.getOutputStream()
-                    .write("GET /version HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8));
+            socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8));
             return socket.getInputStream().read() == 'H';
         } catch (IOException _) {
             return false;
@@ -243,18 +230,15 @@ class CertificateValidationIT {
     }
 
     private static HttpsServer serve(CertificateCase row) throws IOException {
-        var server =
-                HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        var server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.setHttpsConfigurator(
                 new HttpsConfigurator(presenting(row.leaf.certifiedKey()).context()));
         var body = "{\"node\":{\"dir\":true}}".getBytes(UTF_8);
-        server.createContext(
-                "/",
-                it -> {
-                    it.sendResponseHeaders(200, body.length);
-                    it.getResponseBody().write(body);
-                    it.close();
-                });
+        server.createContext("/", it -> {
+            it.sendResponseHeaders(200, body.length);
+            it.getResponseBody().write(body);
+            it.close();
+        });
         server.start();
         return server;
     }
@@ -276,8 +260,7 @@ class CertificateValidationIT {
 
     private static Tls presenting(CertifiedKey certifiedKey) {
         return new Tls(
-                Optional.of(certifiedKey),
-                new CaTrustManager(Optional.empty(), true, CaTrustManager.ChainPolicy.NONE));
+                Optional.of(certifiedKey), new CaTrustManager(Optional.empty(), true, CaTrustManager.ChainPolicy.NONE));
     }
 
     private static CertifiedKey issue(String... names) {

@@ -15,7 +15,8 @@ import turtlelab.node.auth.PasswordHasher;
 
 /** The field {@code hashedPassword} of etcd 3.5 never leaves an account with an empty password. */
 class HashedPasswordIT {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aBcryptHashSetsThePasswordAndAnyOtherValueIsRejected() throws Exception {

@@ -34,18 +34,17 @@ import turtlelab.node.app.TestNode;
 
 @DisplayName("CVE-2026-33413: every call with every right, through both doors")
 class RpcAuthorizationIT {
-    private static final Map<String, MethodDescriptor<?, ?>> CALLS =
-            Stream.of(
-                            KVGrpc.getServiceDescriptor(),
-                            WatchGrpc.getServiceDescriptor(),
-                            LeaseGrpc.getServiceDescriptor(),
-                            LockGrpc.getServiceDescriptor(),
-                            ElectionGrpc.getServiceDescriptor(),
-                            ClusterGrpc.getServiceDescriptor(),
-                            MaintenanceGrpc.getServiceDescriptor(),
-                            AuthGrpc.getServiceDescriptor())
-                    .flatMap(it -> it.getMethods().stream())
-                    .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, it -> it));
+    private static final Map<String, MethodDescriptor<?, ?>> CALLS = Stream.of(
+                    KVGrpc.getServiceDescriptor(),
+                    WatchGrpc.getServiceDescriptor(),
+                    LeaseGrpc.getServiceDescriptor(),
+                    LockGrpc.getServiceDescriptor(),
+                    ElectionGrpc.getServiceDescriptor(),
+                    ClusterGrpc.getServiceDescriptor(),
+                    MaintenanceGrpc.getServiceDescriptor(),
+                    AuthGrpc.getServiceDescriptor())
+            .flatMap(it -> it.getMethods().stream())
+            .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, it -> it));
 
     private static final Map<String, AuthTestClient> CLIENTS = new LinkedHashMap<>();
     private static TestNode node;
@@ -82,9 +81,7 @@ class RpcAuthorizationIT {
     }
 
     static List<String[]> rows() throws IOException {
-        try (var in =
-                Objects.requireNonNull(
-                        RpcAuthorizationIT.class.getResourceAsStream("rights.txt"))) {
+        try (var in = Objects.requireNonNull(RpcAuthorizationIT.class.getResourceAsStream("rights.txt"))) {
             return new String(in.readAllBytes(), UTF_8)
                     .lines()
                     .filter(it -> !it.startsWith("#"))
@@ -100,18 +97,13 @@ class RpcAuthorizationIT {
 
     @ParameterizedTest(name = "{0} {3}")
     @MethodSource("rows")
-    void onlyAuthorizedUsersMayMakeEachCall(String call, String path, String who, String request)
-            throws IOException {
+    void onlyAuthorizedUsersMayMakeEachCall(String call, String path, String who, String request) throws IOException {
         for (boolean byGrpc : List.of(true, false)) {
             for (var each : CLIENTS.entrySet()) {
-                var answer =
-                        byGrpc
-                                ? each.getValue()
-                                        .call(Objects.requireNonNull(CALLS.get(call)), request)
-                                : each.getValue().post(path, request);
-                var output =
-                        assertThat(answer)
-                                .as("%s %s of %s, gRPC: %s", call, request, each.getKey(), byGrpc);
+                var answer = byGrpc
+                        ? each.getValue().call(Objects.requireNonNull(CALLS.get(call)), request)
+                        : each.getValue().post(path, request);
+                var output = assertThat(answer).as("%s %s of %s, gRPC: %s", call, request, each.getKey(), byGrpc);
                 if (who.contains(each.getKey())) {
                     output.doesNotContain(DENIED, NO_USER, INVALID, "internal error");
                 } else {

@@ -39,7 +39,9 @@ import turtlelab.node.app.flags.ConfigException;
 /** Security tests that need several members, a fresh start, or their own flags. */
 @StartsCluster
 class SecuredClusterIT {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private TlsClusterFixture lab;
     private TestNode first;
 
@@ -57,15 +59,12 @@ class SecuredClusterIT {
     /** Returns its member ID. */
     private String join(AuthTestClient root, TestNode node, String others) throws Exception {
         var added = new AtomicReference<String>("");
-        eventually(
-                () -> {
-                    added.set(
-                            root.post(
-                                    "cluster/member/add",
-                                    "{'isLearner':true,'peerURLs':['%s']}"
-                                            .formatted(TlsClusterFixture.url(node, 2380))));
-                    return String.valueOf(added.get()).contains("members");
-                });
+        eventually(() -> {
+            added.set(root.post(
+                    "cluster/member/add",
+                    "{'isLearner':true,'peerURLs':['%s']}".formatted(TlsClusterFixture.url(node, 2380))));
+            return String.valueOf(added.get()).contains("members");
+        });
         lab.start(node, others + "," + node.entry(), "--initial-cluster-state=existing");
         return Json.read(String.valueOf(added.get())).at("/member/ID").asText();
     }
@@ -78,17 +77,13 @@ class SecuredClusterIT {
         var second = lab.node(2);
         var third = lab.node(3);
         var two = join(root, second, first.entry());
-        eventually(
-                () ->
-                        root.post("cluster/member/promote", "{'ID':'" + two + "'}")
-                                .contains("members"));
+        eventually(() ->
+                root.post("cluster/member/promote", "{'ID':'" + two + "'}").contains("members"));
         var three = join(root, third, first.entry() + "," + second.entry());
         var atFollower = root.as("root").at(second.clientUrl());
-        eventually(
-                () ->
-                        atFollower
-                                .post("cluster/member/promote", "{'ID':'" + three + "'}")
-                                .contains("members"));
+        eventually(() -> atFollower
+                .post("cluster/member/promote", "{'ID':'" + three + "'}")
+                .contains("members"));
         var alice = TlsClusterFixture.client(third, lab.authority.issue("alice"));
         var read = "{'key':<one>,'serializable':true}";
         eventually(() -> alice.call(KVGrpc.getRangeMethod(), read).contains("header"));
@@ -116,13 +111,8 @@ class SecuredClusterIT {
         all.get(2).close();
         lab.start(first, cluster, "--election-timeout=10000");
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var alarm =
-                    threads.submit(
-                            () ->
-                                    TlsClusterFixture.plain(first)
-                                            .call(
-                                                    MaintenanceGrpc.getAlarmMethod(),
-                                                    "{'action':'ACTIVATE','alarm':'NOSPACE'}"));
+            var alarm = threads.submit(() -> TlsClusterFixture.plain(first)
+                    .call(MaintenanceGrpc.getAlarmMethod(), "{'action':'ACTIVATE','alarm':'NOSPACE'}"));
             eventually(() -> hasBeenAskedForAnAlarm(first));
             lab.start(all.get(1), cluster);
             lab.start(all.get(2), cluster);
@@ -146,7 +136,8 @@ class SecuredClusterIT {
         lab.start(
                 first,
                 "",
-                "--auth-token=jwt,sign-method=ES256,priv-key=" + lab.authority.issue("").key());
+                "--auth-token=jwt,sign-method=ES256,priv-key="
+                        + lab.authority.issue("").key());
         var root = TlsClusterFixture.plain(first).setUpAuth();
         root.postOk("kv/put", "{'key':<a>}");
         root.addUser("bob");
@@ -169,7 +160,10 @@ class SecuredClusterIT {
         }
         TlsClusterFixture.client(
                         first,
-                        new TlsFiles("", "", fixtures.resolveSibling("client/cert.pem").toString()))
+                        new TlsFiles(
+                                "",
+                                "",
+                                fixtures.resolveSibling("client/cert.pem").toString()))
                 .awaitHealth();
         for (var path : List.of(first.directory(), fixtures, fixtures.resolve("key.pem"))) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
@@ -184,38 +178,24 @@ class SecuredClusterIT {
         flags.addAll(lab.flags(first, lab.authority.issue("", first.host()), "--log-level=debug"));
         try (var process = ServerProcess.startTurtled(folder.resolve("log"), Map.of(), flags)) {
             var root = TlsClusterFixture.plain(first).setUpAuth();
-            root.call(
-                    AuthGrpc.getUserChangePasswordMethod(), "{'name':'alice','password':'sh0rt!'}");
-            var all =
-                    new StringBuilder(
-                            root.get("/debug/vars")
-                                    + root.get("/metrics")
-                                    + root.post(
-                                            "auth/authenticate",
-                                            "{'name':'root','password':'password-of-none'}")
-                                    + process.output());
+            root.call(AuthGrpc.getUserChangePasswordMethod(), "{'name':'alice','password':'sh0rt!'}");
+            var all = new StringBuilder(root.get("/debug/vars")
+                    + root.get("/metrics")
+                    + root.post("auth/authenticate", "{'name':'root','password':'password-of-none'}")
+                    + process.output());
             try (var files = Files.walk(first.directory())) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
                     all.append(Files.readString(file, StandardCharsets.ISO_8859_1));
                 }
             }
-            assertThat(
-                            Stream.of(
-                                            "password-of-",
-                                            "sh0rt!",
-                                            root.token().substring(0, 16),
-                                            "$2a$04$",
-                                            "easy to guess")
-                                    .filter(it -> all.indexOf(it) >= 0))
+            assertThat(Stream.of("password-of-", "sh0rt!", root.token().substring(0, 16), "$2a$04$", "easy to guess")
+                            .filter(it -> all.indexOf(it) >= 0))
                     .containsExactly("$2a$04$", "easy to guess");
         }
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-"""
+    @CsvSource(delimiter = '|', textBlock = """
 --cert-file= --key-file= | must be provided for client url
 --peer-cert-file= --peer-key-file= | cannot listen on TLS for
 --key-file= | KeyFile and CertFile must both be present
@@ -254,22 +234,14 @@ class SecuredClusterIT {
                         "application/json",
                         AuthTestClient.json("{'user':'root','password':'x'}")),
                 AuthTestClient.TIMEOUT);
-        SimpleHttp.send(
-                SimpleHttp.Request.putForm(first.clientUrl() + "/v2/auth/enable", ""),
-                AuthTestClient.TIMEOUT);
-        assertThat(
-                        TlsClusterFixture.client(first, lab.authority.issue("root"))
-                                .get("/v2/auth/users"))
+        SimpleHttp.send(SimpleHttp.Request.putForm(first.clientUrl() + "/v2/auth/enable", ""), AuthTestClient.TIMEOUT);
+        assertThat(TlsClusterFixture.client(first, lab.authority.issue("root")).get("/v2/auth/users"))
                 .contains("root");
-        assertThat(
-                        TlsClusterFixture.client(first, lab.authority.issue("bob"))
-                                .get("/v2/auth/users"))
+        assertThat(TlsClusterFixture.client(first, lab.authority.issue("bob")).get("/v2/auth/users"))
                 .contains("Insufficient credentials");
     }
 
     private static boolean hasBeenAskedForAnAlarm(TestNode node) throws Exception {
-        return node.fetch("/metrics")
-                .lines()
-                .anyMatch(it -> it.matches("grpc_server_started_total.*\"Alarm\".* 1"));
+        return node.fetch("/metrics").lines().anyMatch(it -> it.matches("grpc_server_started_total.*\"Alarm\".* 1"));
     }
 }

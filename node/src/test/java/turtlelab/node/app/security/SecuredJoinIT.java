@@ -21,7 +21,8 @@ import turtlelab.node.app.TestNode;
 class SecuredJoinIT {
     private static final String LOGIN = "--join-user=root:password-of-root";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aNodeJoinsWithALoginAndIsToldWhatIsMissingWithout() throws Exception {
@@ -30,15 +31,13 @@ class SecuredJoinIT {
             lab.start(first, "", "--advertise-client-urls=" + url(first, 2379));
             var root = TlsClusterFixture.plain(first).setUpAuth();
             var second = lab.node(2);
-            var flags =
-                    new ArrayList<>(List.of("--seeds=" + url(first, 2379), "--join-strategy=add"));
+            var flags = new ArrayList<>(List.of("--seeds=" + url(first, 2379), "--join-strategy=add"));
 
             assertThatThrownBy(() -> second.start("", flags.toArray(String[]::new)))
                     .hasMessageContainingAll("x509", "check its certificates and login");
             flags.addAll(clientCertificate(lab));
             assertThatThrownBy(() -> lab.start(second, "", flags.toArray(String[]::new)))
-                    .hasMessageContainingAll(
-                            "user name is empty", "check its certificates and login");
+                    .hasMessageContainingAll("user name is empty", "check its certificates and login");
             flags.add(LOGIN);
             lab.start(second, "", flags.toArray(String[]::new));
 
@@ -50,7 +49,8 @@ class SecuredJoinIT {
     void anAutomaticClusterGrowsAfterAuthenticationIsEnabled() throws Exception {
         try (var lab = new TlsClusterFixture(folder, 232);
                 var _ = host(lab, lab.node(1), "--ideal-cluster-size=2")) {
-            var root = TlsClusterFixture.client(lab.node(1), lab.authority.issue("")).setUpAuth();
+            var root = TlsClusterFixture.client(lab.node(1), lab.authority.issue(""))
+                    .setUpAuth();
 
             try (var _ = host(lab, lab.node(2), "--seeds=" + url(lab.node(1), 2379))) {
                 eventually(() -> hasTwoVoters(root));
@@ -60,27 +60,25 @@ class SecuredJoinIT {
 
     private static boolean hasTwoVoters(AuthTestClient root) throws IOException {
         var members = Json.read(root.post("cluster/member/list", "{}")).path("members");
-        return members.findValues("name").size() == 2 && members.findValues("isLearner").isEmpty();
+        return members.findValues("name").size() == 2
+                && members.findValues("isLearner").isEmpty();
     }
 
     private static List<String> clientCertificate(TlsClusterFixture lab) {
         var files = lab.authority.issue("");
-        return List.of(
-                "--client-cert-file=" + files.certificate(), "--client-key-file=" + files.key());
+        return List.of("--client-cert-file=" + files.certificate(), "--client-key-file=" + files.key());
     }
 
-    private ServerProcess host(TlsClusterFixture lab, TestNode node, String role)
-            throws IOException {
-        var flags =
-                lab.flags(
-                        node,
-                        lab.authority.issue("host", node.host(), "127.0.0.1"),
-                        role,
-                        LOGIN,
-                        "--hostname=" + node.host(),
-                        "--data-dir=" + node.directory(),
-                        "--client-urls=" + url(node, 2379),
-                        "--server-urls=" + url(node, 2380));
+    private ServerProcess host(TlsClusterFixture lab, TestNode node, String role) throws IOException {
+        var flags = lab.flags(
+                node,
+                lab.authority.issue("host", node.host(), "127.0.0.1"),
+                role,
+                LOGIN,
+                "--hostname=" + node.host(),
+                "--data-dir=" + node.directory(),
+                "--client-urls=" + url(node, 2379),
+                "--server-urls=" + url(node, 2380));
         flags.addAll(clientCertificate(lab));
         return ServerProcess.startTurtled(folder.resolve(node.host() + ".log"), Map.of(), flags);
     }

@@ -39,7 +39,10 @@ final class TestCertificate {
     KeyPair keys = CertificateIssuer.newKeys();
     boolean pss;
     String digest = "SHA256";
-    @Nullable TestCertificate issuer;
+
+    @Nullable
+    TestCertificate issuer;
+
     private Instant notBefore = Instant.now().minus(Duration.ofDays(1));
     private final Map<ASN1ObjectIdentifier, Extension> extensions = new LinkedHashMap<>();
     private @Nullable X509Certificate built;
@@ -49,8 +52,7 @@ final class TestCertificate {
     }
 
     static TestCertificate ca(String name) {
-        return new TestCertificate("CN=" + name)
-                .with(Extension.basicConstraints, new BasicConstraints(true));
+        return new TestCertificate("CN=" + name).with(Extension.basicConstraints, new BasicConstraints(true));
     }
 
     TestCertificate with(ASN1ObjectIdentifier id, ASN1Encodable value) {
@@ -81,14 +83,13 @@ final class TestCertificate {
     }
 
     static GeneralName name(String text) {
-        int tag =
-                switch (text.substring(0, text.indexOf(':'))) {
-                    case "IP" -> GeneralName.iPAddress;
-                    case "email" -> GeneralName.rfc822Name;
-                    case "URI" -> GeneralName.uniformResourceIdentifier;
-                    case "dirName" -> GeneralName.directoryName;
-                    default -> GeneralName.dNSName;
-                };
+        int tag = switch (text.substring(0, text.indexOf(':'))) {
+            case "IP" -> GeneralName.iPAddress;
+            case "email" -> GeneralName.rfc822Name;
+            case "URI" -> GeneralName.uniformResourceIdentifier;
+            case "dirName" -> GeneralName.directoryName;
+            default -> GeneralName.dNSName;
+        };
         return new GeneralName(tag, text.substring(text.indexOf(':') + 1));
     }
 
@@ -119,29 +120,22 @@ final class TestCertificate {
     private X509Certificate sign(TestCertificate signer) {
         var from = Date.from(notBefore);
         var to = Date.from(notBefore.plus(Duration.ofDays(2)));
-        var v1 =
-                new JcaX509v1CertificateBuilder(
-                        signer.subject, BigInteger.ONE, from, to, subject, keys.getPublic());
-        var v3 =
-                new JcaX509v3CertificateBuilder(
-                        signer.subject, BigInteger.ONE, from, to, subject, keys.getPublic());
+        var v1 = new JcaX509v1CertificateBuilder(signer.subject, BigInteger.ONE, from, to, subject, keys.getPublic());
+        var v3 = new JcaX509v3CertificateBuilder(signer.subject, BigInteger.ONE, from, to, subject, keys.getPublic());
         var key = signer.keys.getPrivate();
-        var algorithm =
-                switch (key.getAlgorithm()) {
-                    case "EC" -> digest + "withECDSA";
-                    case "RSA" -> digest + (pss ? "withRSAandMGF1" : "withRSA");
-                    default -> "Ed25519";
-                };
+        var algorithm = switch (key.getAlgorithm()) {
+            case "EC" -> digest + "withECDSA";
+            case "RSA" -> digest + (pss ? "withRSAandMGF1" : "withRSA");
+            default -> "Ed25519";
+        };
         try {
             for (var extension : extensions.values()) {
                 v3.addExtension(extension);
             }
             var signing = new JcaContentSignerBuilder(algorithm);
-            var signature =
-                    (pss ? signing.setProvider(new BouncyCastleProvider()) : signing).build(key);
+            var signature = (pss ? signing.setProvider(new BouncyCastleProvider()) : signing).build(key);
             return new JcaX509CertificateConverter()
-                    .getCertificate(
-                            extensions.isEmpty() ? v1.build(signature) : v3.build(signature));
+                    .getCertificate(extensions.isEmpty() ? v1.build(signature) : v3.build(signature));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new IllegalStateException(e);
         }

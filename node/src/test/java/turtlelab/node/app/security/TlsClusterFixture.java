@@ -47,22 +47,19 @@ final class TlsClusterFixture implements AutoCloseable {
     }
 
     List<String> flags(TestNode node, TlsFiles own, String... more) {
-        var flags =
-                new ArrayList<>(
-                        List.of(
-                                "--bcrypt-cost=4",
-                                "--listen-peer-urls=" + url(node, 2380),
-                                "--listen-client-urls=" + url(node, 2379) + "," + node.clientUrl(),
-                                "--listen-metrics-urls=" + url(node, 2381),
-                                "--client-crl-file=" + authority.crlFile(),
-                                "--peer-crl-file=" + authority.crlFile()));
+        var flags = new ArrayList<>(List.of(
+                "--bcrypt-cost=4",
+                "--listen-peer-urls=" + url(node, 2380),
+                "--listen-client-urls=" + url(node, 2379) + "," + node.clientUrl(),
+                "--listen-metrics-urls=" + url(node, 2381),
+                "--client-crl-file=" + authority.crlFile(),
+                "--peer-crl-file=" + authority.crlFile()));
         for (var side : List.of("--", "--peer-")) {
-            flags.addAll(
-                    List.of(
-                            side + "cert-file=" + own.certificate(),
-                            side + "key-file=" + own.key(),
-                            side + "trusted-ca-file=" + own.caFile(),
-                            side + "client-cert-auth"));
+            flags.addAll(List.of(
+                    side + "cert-file=" + own.certificate(),
+                    side + "key-file=" + own.key(),
+                    side + "trusted-ca-file=" + own.caFile(),
+                    side + "client-cert-auth"));
         }
         flags.addAll(List.of(more));
         return flags;

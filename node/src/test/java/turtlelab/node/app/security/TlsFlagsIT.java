@@ -22,7 +22,9 @@ import turtlelab.node.app.flags.FlagSettings;
 @StartsCluster
 class TlsFlagsIT {
     private static final int NETWORK = 242;
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @CsvSource({"--tls-min-version=TLS1.3, TLSv1.3", "--tls-max-version=TLS1.2, TLSv1.2"})
@@ -40,8 +42,7 @@ class TlsFlagsIT {
 
     @Test
     void impossibleVersionLimitsAreRejected() {
-        assertThatThrownBy(() -> warnings("--tls-min-version=1.3"))
-                .hasMessageContaining("TLS1.2 or TLS1.3");
+        assertThatThrownBy(() -> warnings("--tls-min-version=1.3")).hasMessageContaining("TLS1.2 or TLS1.3");
         assertThatThrownBy(() -> warnings("--tls-min-version=TLS1.3", "--tls-max-version=TLS1.2"))
                 .hasMessageContaining("is above");
     }
@@ -78,14 +79,12 @@ class TlsFlagsIT {
     void otherCertificateRequirementsBesideAutoTlsStayAndAreReported() throws Exception {
         assertThat(warnings("--peer-auto-tls", "--peer-trusted-ca-file=ca.pem"))
                 .anyMatch(it -> it.contains("will reject"));
-        assertThat(warnings("--auto-tls", "--client-cert-auth"))
-                .anyMatch(it -> it.contains("--trusted-ca-file"));
+        assertThat(warnings("--auto-tls", "--client-cert-auth")).anyMatch(it -> it.contains("--trusted-ca-file"));
     }
 
     private List<String> warnings(String... flags) throws ConfigException {
         return SecurityConfig.of(
-                        FlagSettings.of(FlagParser.parse(List.of(flags)).values(), Map.of()),
-                        folder)
+                        FlagSettings.of(FlagParser.parse(List.of(flags)).values(), Map.of()), folder)
                 .warnings();
     }
 

@@ -42,7 +42,10 @@ import turtlelab.node.app.TestNode;
 /** Tests which clients the TLS ports accept, and the traffic through them. */
 class TlsPortsIT {
     private static final String SUITE = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
-    @TempDir static Path folder;
+
+    @TempDir
+    static Path folder;
+
     private static TlsClusterFixture lab;
     private static TestNode node;
     private static TlsFiles own;
@@ -70,9 +73,7 @@ class TlsPortsIT {
 
     private static String last(Socket socket, String path) throws IOException {
         socket.getOutputStream()
-                .write(
-                        ("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
-                                .getBytes(UTF_8));
+                .write(("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
         return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
 
@@ -97,26 +98,23 @@ class TlsPortsIT {
         lab.authority.revoke(files);
         assertThat(openPorts(testClient.tls())).isEmpty();
         assertThat(openPorts(files.read())).isEmpty();
-        assertThat(testClient.call(KVGrpc.getRangeMethod(), "{'key':<a>}"))
-                .startsWith("UNAVAILABLE");
+        assertThat(testClient.call(KVGrpc.getRangeMethod(), "{'key':<a>}")).startsWith("UNAVAILABLE");
     }
 
     @Test
     void aMissingExpiredOrForeignCertificateIsRejected() throws Exception {
         var foreign = new TestCa(folder.resolve("foreign")).issue("root");
-        assertThat(
-                        List.of(
-                                new TlsFiles("", "", own.caFile()),
-                                lab.authority.issue("root", Duration.ofHours(-1)),
-                                new TlsFiles(foreign.certificate(), foreign.key(), own.caFile())))
+        assertThat(List.of(
+                        new TlsFiles("", "", own.caFile()),
+                        lab.authority.issue("root", Duration.ofHours(-1)),
+                        new TlsFiles(foreign.certificate(), foreign.key(), own.caFile())))
                 .allSatisfy(it -> assertThat(openPorts(it.read())).isEmpty());
     }
 
     @Test
     void peersMustHaveTheirNameAndCallFromTheirAddress() throws Exception {
         assertThat(openPorts(lab.authority.issue("alice").read())).containsExactly(2379, 2381);
-        assertThat(openPorts(lab.authority.issue("root", "192.0.2.1").read()))
-                .containsExactly(2379, 2381);
+        assertThat(openPorts(lab.authority.issue("root", "192.0.2.1").read())).containsExactly(2379, 2381);
         assertThat(openPorts(lab.authority.issue("root", "localhost").read())).hasSize(3);
     }
 
@@ -142,19 +140,14 @@ class TlsPortsIT {
     void newFilesApplyToTheNextConnectionAndAPartialUpdateIsHarmless() throws Exception {
         var before = TestCa.certificate(own);
         var next = lab.authority.issue("root", node.host());
-        Files.copy(
-                Path.of(next.certificate()),
-                Path.of(own.certificate()),
-                StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(Path.of(next.certificate()), Path.of(own.certificate()), StandardCopyOption.REPLACE_EXISTING);
         try (var early = connect(good.tls(), 2379)) {
             assertThat(early.getSession().getPeerCertificates()).containsExactly(before);
-            Files.copy(
-                    Path.of(next.key()), Path.of(own.key()), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(Path.of(next.key()), Path.of(own.key()), StandardCopyOption.REPLACE_EXISTING);
             assertThat(last(early, "/version")).contains("etcdserver");
         }
         try (var late = connect(good.tls(), 2379)) {
-            assertThat(late.getSession().getPeerCertificates())
-                    .containsExactly(TestCa.certificate(next));
+            assertThat(late.getSession().getPeerCertificates()).containsExactly(TestCa.certificate(next));
         }
     }
 
@@ -163,18 +156,12 @@ class TlsPortsIT {
         var value = "0123456789".repeat(100_000);
         for (int i = 0; i < 4; i++) {
             good.postOk("kv/put", "{'key':<big/a" + i + ">,'value':<" + value + ">}");
-            assertThat(
-                            good.call(
-                                    KVGrpc.getPutMethod(),
-                                    "{'key':<big/b" + i + ">,'value':<" + value + ">}"))
+            assertThat(good.call(KVGrpc.getPutMethod(), "{'key':<big/b" + i + ">,'value':<" + value + ">}"))
                     .contains("header");
         }
-        var all =
-                Json.read(good.post("kv/range", "{'key':<big/>,'range_end':<big0>}"))
-                        .findValuesAsText("value");
-        assertThat(
-                        Collections.frequency(
-                                all, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))))
+        var all = Json.read(good.post("kv/range", "{'key':<big/>,'range_end':<big0>}"))
+                .findValuesAsText("value");
+        assertThat(Collections.frequency(all, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))))
                 .isEqualTo(8);
         assertThat(good.call(KVGrpc.getRangeMethod(), "{'key':<big/a0>}").length())
                 .isGreaterThan(value.length());
@@ -189,10 +176,7 @@ class TlsPortsIT {
             try (var socket = connect(good.tls(), 2379)) {
                 var bytes = (health.repeat(round % 3) + padded.repeat(40)).getBytes(UTF_8);
                 for (int done = 0; done < bytes.length; ) {
-                    int piece =
-                            Math.min(
-                                    1 + random.nextInt(1 << random.nextInt(15)),
-                                    bytes.length - done);
+                    int piece = Math.min(1 + random.nextInt(1 << random.nextInt(15)), bytes.length - done);
                     socket.getOutputStream().write(bytes, done, piece);
                     done += piece;
                 }
@@ -240,8 +224,7 @@ class TlsPortsIT {
     }
 
     /** Whether the node closes the connection after this many of these frames. */
-    private static boolean isCutOff(int count, IntFunction<List<byte[]>> frames)
-            throws IOException {
+    private static boolean isCutOff(int count, IntFunction<List<byte[]>> frames) throws IOException {
         try (var socket = connect(good.tls(), 2379)) {
             var out = socket.getOutputStream();
             out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
@@ -271,16 +254,11 @@ class TlsPortsIT {
     @Test
     @DisplayName("CVE-2023-44487")
     void rapidStreamResetsCloseTheirConnection() throws Exception {
-        var head =
-                "\203\207\004\026/etcdserverpb.KV/Range\017\020\020application/grpc"
-                        .getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(
-                        isCutOff(
-                                30_000,
-                                i ->
-                                        List.of(
-                                                frame(1, 4, 2 * i + 1, head),
-                                                frame(3, 0, 2 * i + 1, new byte[] {0, 0, 0, 8}))))
+        var head = "\203\207\004\026/etcdserverpb.KV/Range\017\020\020application/grpc"
+                .getBytes(StandardCharsets.ISO_8859_1);
+        assertThat(isCutOff(
+                        30_000,
+                        i -> List.of(frame(1, 4, 2 * i + 1, head), frame(3, 0, 2 * i + 1, new byte[] {0, 0, 0, 8}))))
                 .isTrue();
         assertThat(responds(good.tls(), 2379)).isTrue();
     }
@@ -291,8 +269,7 @@ class TlsPortsIT {
         var other = lab.node(2);
         lab.start(other, "", "--host-whitelist=elsewhere");
         TlsClusterFixture.client(other, lab.authority.issue("")).awaitHealth();
-        var upgrade =
-                """
+        var upgrade = """
                 Connection: Upgrade\r
                 Upgrade: websocket\r
                 Sec-WebSocket-Version: 13\r
@@ -302,9 +279,7 @@ class TlsPortsIT {
             for (var more : List.of("", upgrade)) {
                 try (var socket = new Socket(other.host(), 2379)) {
                     socket.getOutputStream()
-                            .write(
-                                    ("GET " + path + " HTTP/1.1\r\nHost: x\r\n" + more + "\r\n")
-                                            .getBytes(UTF_8));
+                            .write(("GET " + path + " HTTP/1.1\r\nHost: x\r\n" + more + "\r\n").getBytes(UTF_8));
                     assertThat(socket.getInputStream().readNBytes(12))
                             .asString(UTF_8)
                             .as(path + more)

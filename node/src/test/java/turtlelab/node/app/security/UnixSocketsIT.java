@@ -28,7 +28,8 @@ import turtlelab.node.differential.OracleEtcdctl;
 final class UnixSocketsIT {
     private static final int NETWORK = 152;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @NeedsProgram({"etcdctl", "curl"})
@@ -66,8 +67,7 @@ final class UnixSocketsIT {
                     "--trusted-ca-file=" + root.caFile(),
                     "--client-cert-auth");
             eventually(node::healthy);
-            for (var args :
-                    List.of("user add root:r", "user grant-role root root", "auth enable")) {
+            for (var args : List.of("user add root:r", "user grant-role root root", "auth enable")) {
                 assertThat(etcdctl(root, args)).doesNotContain("Error");
             }
             assertThat(etcdctl(root, "put a b")).isEqualTo("OK\n");
@@ -79,8 +79,7 @@ final class UnixSocketsIT {
     void theFileOfAKilledNodeIsReplacedAndThatOfALivingOneIsNot() throws Exception {
         try (var other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             other.bind(UnixDomainSocketAddress.of(socketPath()));
-            assertThatThrownBy(() -> start(3))
-                    .hasMessage("listen unix %s: bind: address already in use", socketPath());
+            assertThatThrownBy(() -> start(3)).hasMessage("listen unix %s: bind: address already in use", socketPath());
         }
         assertThat(socketPath()).exists();
         start(3).close();
@@ -140,11 +139,10 @@ final class UnixSocketsIT {
     private String run(List<String> start, String... args) throws IOException {
         var command = new ArrayList<>(start);
         command.addAll(List.of(args));
-        var process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+        var process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
         return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
 }

@@ -33,11 +33,10 @@ class BackgroundSyncTest {
     @Test
     void aSlowDiskHoldsUpNoWriterAndGetsOneSyncAtATime() {
         var slow = new Semaphore(0);
-        Runnable sync =
-                () -> {
-                    slow.acquireUninterruptibly();
-                    syncs.incrementAndGet();
-                };
+        Runnable sync = () -> {
+            slow.acquireUninterruptibly();
+            syncs.incrementAndGet();
+        };
         try (var disk = new BackgroundSync(written::get, sync)) {
             for (int step = 0; step < 5; step++) {
                 written.addAndGet(BackgroundSync.STEP_BYTES);
@@ -50,11 +49,10 @@ class BackgroundSyncTest {
 
     @Test
     void aFailedSyncIsLeftToTheFinalOneToReport() {
-        Runnable failing =
-                () -> {
-                    syncs.incrementAndGet();
-                    throw new IllegalStateException("the disk is full");
-                };
+        Runnable failing = () -> {
+            syncs.incrementAndGet();
+            throw new IllegalStateException("the disk is full");
+        };
         assertThat(syncsAt(BackgroundSync.STEP_BYTES, new BackgroundSync(written::get, failing)))
                 .isOne();
     }

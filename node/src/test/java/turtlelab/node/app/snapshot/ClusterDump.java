@@ -20,7 +20,10 @@ record ClusterDump(OracleEtcdctl etcdctl) {
     }
 
     long revision() throws Exception {
-        return new JsonMapper().readTree(run("get none -w json")).at("/header/revision").asLong();
+        return new JsonMapper()
+                .readTree(run("get none -w json"))
+                .at("/header/revision")
+                .asLong();
     }
 
     /**
@@ -28,8 +31,7 @@ record ClusterDump(OracleEtcdctl etcdctl) {
      */
     List<String> take(long compacted) throws Exception {
         var parts = new ArrayList<>(List.of("revision " + revision(), keys(0), keys(compacted)));
-        assertThat(etcdctl.run("get none --rev " + (compacted - 1) + ROOT, ""))
-                .contains("compacted");
+        assertThat(etcdctl.run("get none --rev " + (compacted - 1) + ROOT, "")).contains("compacted");
         parts.add(new TreeSet<>(run("lease list").lines().toList()).toString());
         var lease = new JsonMapper().readTree(run("lease timetolive 1 --keys -w json"));
         parts.add(lease.get("granted-ttl") + " s, keys: " + lease.get("keys").size());

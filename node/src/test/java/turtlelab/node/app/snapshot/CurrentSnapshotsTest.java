@@ -17,9 +17,9 @@ import turtlelab.node.snapshot.SnapshotFixtures;
 class CurrentSnapshotsTest {
     @ParameterizedTest
     @ValueSource(strings = {"3.5.30", "3.6.6"})
-    void aSnapshotHasTheHashOfItsSourceAndRestores(String version, @TempDir Path folder)
-            throws IOException {
-        var file = SnapshotFixtures.unpack("etcd-" + version + "-history.zip", folder).toString();
+    void aSnapshotHasTheHashOfItsSourceAndRestores(String version, @TempDir Path folder) throws IOException {
+        var file = SnapshotFixtures.unpack("etcd-" + version + "-history.zip", folder)
+                .toString();
         var output = new ByteArrayOutputStream();
         var out = new PrintStream(output, true, UTF_8);
         var command = new NodeSnapshotCommand(out, out);

@@ -13,7 +13,8 @@ import turtlelab.node.snapshot.SnapshotFixtures;
 
 /** Tests that data written by an earlier build opens intact. */
 class EarlierBuildIT {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip"})

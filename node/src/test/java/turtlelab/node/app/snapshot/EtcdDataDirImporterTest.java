@@ -31,7 +31,8 @@ import turtlelab.node.storage.Storage;
  * of each WAL are cut.
  */
 class EtcdDataDirImporterTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void unpack() throws IOException {
@@ -125,17 +126,14 @@ class EtcdDataDirImporterTest {
         var data = folder.resolve("has-run");
         var before = contents(data);
 
-        assertThatThrownBy(() -> run(data))
-                .hasMessageContainingAll("may hold later writes", "snapshot restore");
+        assertThatThrownBy(() -> run(data)).hasMessageContainingAll("may hold later writes", "snapshot restore");
 
         assertThat(contents(data)).isEqualTo(before);
     }
 
     @Test
     void aDamagedWalIsRefusedOrMeansTheSame() throws IOException {
-        var whole =
-                Files.readAllBytes(
-                        folder.resolve("etcdutl-3.5/member/wal").resolve(RestoredEtcdLog.SEGMENT));
+        var whole = Files.readAllBytes(folder.resolve("etcdutl-3.5/member/wal").resolve(RestoredEtcdLog.SEGMENT));
         var expected = RestoredEtcdLog.read(new ByteArrayInputStream(whole));
         var random = new Random(62);
         int refused = 0;

@@ -31,10 +31,10 @@ import turtlelab.node.member.MemberService;
  */
 @StartsCluster
 final class RestoredClusterIT {
-    private static final String EVERYTHING =
-            "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"serializable\":true}";
+    private static final String EVERYTHING = "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"serializable\":true}";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Closer running = new Closer();
 
@@ -81,8 +81,7 @@ final class RestoredClusterIT {
     private List<TestNode> restored(boolean older, int size) throws Exception {
         var file = snapshot();
         var nodes = new ArrayList<TestNode>();
-        IntStream.rangeClosed(1, size)
-                .forEach(number -> nodes.add(running.add(new TestNode(directory, 86, number))));
+        IntStream.rangeClosed(1, size).forEach(number -> nodes.add(running.add(new TestNode(directory, 86, number))));
         for (var node : nodes) {
             SnapshotCli.restore(node, file, list(nodes));
             if (older) {
@@ -106,7 +105,9 @@ final class RestoredClusterIT {
             put(source, "early");
             source.v3("/lease/grant", "{\"ID\":7,\"TTL\":5000}");
             assertThat(source.put("v2-early", "1")).isTrue();
-            try (var client = Client.builder().endpoints(URI.create(source.clientUrl())).build();
+            try (var client = Client.builder()
+                            .endpoints(URI.create(source.clientUrl()))
+                            .build();
                     var out = Files.newOutputStream(file)) {
                 client.getMaintenanceClient().snapshot(out).join();
             }
@@ -145,8 +146,7 @@ final class RestoredClusterIT {
     }
 
     private static void put(TestNode node, String key) throws Exception {
-        var encoded =
-                java.util.Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
+        var encoded = java.util.Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
         var put = "{\"key\":\"" + encoded + "\",\"value\":\"MQ==\"}";
         assertThat(node.v3("/kv/put", put)).contains("revision");
     }
@@ -158,18 +158,15 @@ final class RestoredClusterIT {
             eventually(() -> node.node().replica().status().appliedIndex() >= applied);
             assertThat(everything(node)).as(node.name()).isEqualTo(everything(first));
         }
-        assertThat(everything(first))
-                .contains("v2-early", "ZWFybHk=", "\"version\":\"2\"", "\"7\"");
+        assertThat(everything(first)).contains("v2-early", "ZWFybHk=", "\"version\":\"2\"", "\"7\"");
     }
 
     /** Keys of both APIs with versions and revisions, leases, and the hash of all. */
     private static String everything(TestNode node) throws Exception {
-        var answers =
-                node.v3("/kv/range", EVERYTHING)
-                        + node.v3("/maintenance/hashkv", "{}")
-                        + node.v3("/lease/leases", "{}");
-        return answers.replaceAll("\"header\":\\{[^}]*}", "")
-                + node.fetch("/v2/keys/?recursive=true&sorted=true");
+        var answers = node.v3("/kv/range", EVERYTHING)
+                + node.v3("/maintenance/hashkv", "{}")
+                + node.v3("/lease/leases", "{}");
+        return answers.replaceAll("\"header\":\\{[^}]*}", "") + node.fetch("/v2/keys/?recursive=true&sorted=true");
     }
 
     private static String list(List<TestNode> nodes) {

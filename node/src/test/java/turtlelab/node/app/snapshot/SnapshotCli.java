@@ -16,15 +16,13 @@ final class SnapshotCli {
 
     /** Restores the data dir for a node of this cluster. */
     static void restore(TestNode node, Path file, String cluster, String... more) {
-        var args =
-                new ArrayList<>(
-                        List.of(
-                                "restore",
-                                file.toString(),
-                                "--name=" + node.name(),
-                                "--initial-cluster=" + cluster,
-                                "--initial-advertise-peer-urls=" + node.peerUrl(),
-                                "--data-dir=" + node.directory()));
+        var args = new ArrayList<>(List.of(
+                "restore",
+                file.toString(),
+                "--name=" + node.name(),
+                "--initial-cluster=" + cluster,
+                "--initial-advertise-peer-urls=" + node.peerUrl(),
+                "--data-dir=" + node.directory()));
         args.addAll(List.of(more));
         run(args);
     }

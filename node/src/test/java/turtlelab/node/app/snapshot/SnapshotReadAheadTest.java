@@ -42,11 +42,10 @@ class SnapshotReadAheadTest {
     @Test
     void aReadFailureIsThrownToTheCaller() {
         var damage = new IOException("page 7 is empty");
-        SnapshotReadAhead.Source damaged =
-                it -> {
-                    writeTo(it, 4);
-                    throw damage;
-                };
+        SnapshotReadAhead.Source damaged = it -> {
+            writeTo(it, 4);
+            throw damage;
+        };
 
         assertThatThrownBy(() -> SnapshotReadAhead.run(damaged, sink(() -> {}), () -> {}))
                 .isSameAs(damage);
@@ -55,11 +54,9 @@ class SnapshotReadAheadTest {
     @Test
     void aFullDiskStopsTheReader() {
         var full = new IllegalStateException("no space left");
-        var sink =
-                sink(
-                        () -> {
-                            throw full;
-                        });
+        var sink = sink(() -> {
+            throw full;
+        });
 
         assertThatThrownBy(() -> SnapshotReadAhead.run(it -> writeTo(it, 500), sink, () -> {}))
                 .isSameAs(full);

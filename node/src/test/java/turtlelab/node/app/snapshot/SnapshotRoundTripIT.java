@@ -27,8 +27,7 @@ import turtlelab.node.snapshot.SnapshotFixtures;
 @StartsCluster
 class SnapshotRoundTripIT {
     /** Run the full size manually: {@code -Dtrip.keys=100000}. */
-    private static final int KEYS =
-            Integer.getInteger("trip.keys", ThoroughMode.times(3000, 20_000));
+    private static final int KEYS = Integer.getInteger("trip.keys", ThoroughMode.times(3000, 20_000));
 
     private static final int BATCH_SIZE = 100;
     private static final int LEASES = 20;
@@ -38,7 +37,8 @@ class SnapshotRoundTripIT {
 
     private static final String CHEAP = "--bcrypt-cost=4";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aClientSeesTheSameDataAtEachStep() throws Exception {
@@ -68,14 +68,11 @@ class SnapshotRoundTripIT {
     void etcdBeginsAtARevisionThatNoKeyHas() throws Exception {
         var file = folder.resolve("bumped.db");
         try (var node = new TestNode(folder, 188, 4)) {
-            var old =
-                    SnapshotFixtures.unpack(SnapshotFixtures.EARLIER_BUILD, folder.resolve("old"));
+            var old = SnapshotFixtures.unpack(SnapshotFixtures.EARLIER_BUILD, folder.resolve("old"));
             SnapshotCli.restore(node, old, node.entry(), "--bump-revision=1000");
             var etcdctl = new OracleEtcdctl(started(node).clientUrl());
             etcdctl.run("snapshot save " + file, "");
-            etcdctl.run(
-                    "snapshot restore %s --data-dir %s".formatted(file, folder.resolve("data")),
-                    "");
+            etcdctl.run("snapshot restore %s --data-dir %s".formatted(file, folder.resolve("data")), "");
         }
         try (var etcd = OracleServer.startEtcd(folder)) {
             assertThat(new OracleEtcdctl(etcd.url()).run("get '' --from-key -w json", ""))
@@ -89,13 +86,12 @@ class SnapshotRoundTripIT {
         node.close();
         var before = files(node.directory());
         var log = folder.resolve("log");
-        var command =
-                List.of(
-                        RealComponents.etcd(),
-                        "--data-dir=" + node.directory(),
-                        "--listen-client-urls=" + node.clientUrl(),
-                        "--advertise-client-urls=" + node.clientUrl(),
-                        "--listen-peer-urls=" + node.peerUrl());
+        var command = List.of(
+                RealComponents.etcd(),
+                "--data-dir=" + node.directory(),
+                "--listen-client-urls=" + node.clientUrl(),
+                "--advertise-client-urls=" + node.clientUrl(),
+                "--listen-peer-urls=" + node.peerUrl());
         try (var etcd = ServerProcess.start(log, Map.of(), command)) {
             assertThat(etcd.exitWithin(30)).isNotZero();
         }
@@ -111,19 +107,18 @@ class SnapshotRoundTripIT {
         write(node, 1, "first");
         write(node, 3, "second".repeat(20));
         assertThat(node.put("v2", "kept")).isTrue();
-        for (var words :
-                List.of(
-                        "del k/2 --prefix",
-                        "lease revoke 2",
-                        "put k/large " + "x".repeat(70_000),
-                        "compaction " + (FILLED + 2),
-                        "user add root:pw",
-                        "user add ada:secret",
-                        "user add certified --no-password",
-                        "role add reader",
-                        "role grant-permission reader read k --prefix",
-                        "user grant-role ada reader",
-                        "auth enable")) {
+        for (var words : List.of(
+                "del k/2 --prefix",
+                "lease revoke 2",
+                "put k/large " + "x".repeat(70_000),
+                "compaction " + (FILLED + 2),
+                "user add root:pw",
+                "user add ada:secret",
+                "user add certified --no-password",
+                "role add reader",
+                "role grant-permission reader read k --prefix",
+                "user grant-role ada reader",
+                "auth enable")) {
             assertThat(client.etcdctl().run(words, "")).doesNotContain("\nexit ");
         }
     }
@@ -151,22 +146,17 @@ class SnapshotRoundTripIT {
         return revision;
     }
 
-    private void assertComesBack(Path file, int number, long compacted, List<String> seen)
-            throws Exception {
+    private void assertComesBack(Path file, int number, long compacted, List<String> seen) throws Exception {
         try (var node = new TestNode(folder, 188, number)) {
-            SnapshotCli.restore(
-                    node, file, node.entry(), "--skip-hash-check=" + file.endsWith("db"));
-            assertSame(
-                    new ClusterDump(new OracleEtcdctl(started(node).clientUrl())).take(compacted),
-                    seen);
+            SnapshotCli.restore(node, file, node.entry(), "--skip-hash-check=" + file.endsWith("db"));
+            assertSame(new ClusterDump(new OracleEtcdctl(started(node).clientUrl())).take(compacted), seen);
             assertThat(node.get("v2")).contains("kept");
         }
     }
 
     private static void save(ClusterDump client, Path file) throws Exception {
         client.run("snapshot save " + file);
-        assertThat(SnapshotCli.status(file))
-                .isEqualTo(client.run("snapshot status -w json " + file));
+        assertThat(SnapshotCli.status(file)).isEqualTo(client.run("snapshot status -w json " + file));
     }
 
     /** Megabytes of keys would drown the report. */

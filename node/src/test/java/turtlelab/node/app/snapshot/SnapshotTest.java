@@ -44,7 +44,9 @@ class SnapshotTest {
     private static final MemberId OLD = new MemberId(5);
     private static final int KEYS = 3000;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -52,13 +54,11 @@ class SnapshotTest {
     void save() throws IOException {
         var storage = Storage.inMemory();
         var state = ReplicatedState.open(storage);
-        state.setMembers(
-                List.of(new MemberRecords.RaftMember(OLD, List.of("http://old:2380"), false)));
+        state.setMembers(List.of(new MemberRecords.RaftMember(OLD, List.of("http://old:2380"), false)));
         state.apply(new Command.PublishMember(OLD, "old", List.of("http://old:2379")), 1);
         for (int i = 0; i < KEYS; i++) {
             var key = Bytes.utf8("k" + i);
-            var put =
-                    new Operation.Put(key, Bytes.utf8("v".repeat(100) + i), 0, false, false, false);
+            var put = new Operation.Put(key, Bytes.utf8("v".repeat(100) + i), 0, false, false, false);
             state.apply(new Command.Write(put), 1);
         }
         state.apply(new Command.RaiseAlarm(new RaisedAlarm(OLD, Alarm.NOSPACE)), 1);
@@ -91,10 +91,10 @@ class SnapshotTest {
     void aFileThatWasCutIsRefusedAlsoWithoutItsChecksum() throws IOException {
         var whole = Files.readAllBytes(file());
         Files.write(file(), java.util.Arrays.copyOf(whole, 100_000));
-        assertThat(run("restore", file().toString(), "--data-dir", target().toString())).isOne();
+        assertThat(run("restore", file().toString(), "--data-dir", target().toString()))
+                .isOne();
         assertThat(text(err)).contains("snapshot missing hash but --skip-hash-check=false");
-        var blindly =
-                run("restore", file().toString(), "--data-dir=" + target(), "--skip-hash-check");
+        var blindly = run("restore", file().toString(), "--data-dir=" + target(), "--skip-hash-check");
         assertThat(blindly).isOne();
         assertThat(text(err)).contains("it is truncated");
         assertThat(target()).as("whole or not at all").doesNotExist();
@@ -110,15 +110,15 @@ class SnapshotTest {
         assertThat(run("restore", file().toString(), "--data-dir=" + target(), "--skip-hash-check"))
                 .isZero();
 
-        assertThat(text(err))
-                .contains("Warning: " + file(), "it ends at index 77 of the log", "member/wal");
+        assertThat(text(err)).contains("Warning: " + file(), "it ends at index 77 of the log", "member/wal");
     }
 
     @Test
     void nothingIsMadeForAFileThatIsRefused() throws IOException {
         Files.writeString(file(), "Salted__ and so on");
 
-        assertThat(run("restore", file().toString(), "--data-dir=" + target() + "/a/b")).isOne();
+        assertThat(run("restore", file().toString(), "--data-dir=" + target() + "/a/b"))
+                .isOne();
 
         assertThat(text(err)).contains("it is encrypted");
         assertThat(folder.toFile().list()).containsExactly("snapshot.db");
@@ -147,15 +147,14 @@ class SnapshotTest {
     @Test
     void theNewClusterBeginsWithTheKeysAndWithoutTheOldMembers() throws IOException {
         var cluster = "a=http://a:2380,b=http://b:2380";
-        var status =
-                run(
-                        "restore",
-                        file().toString(),
-                        "--name=b",
-                        "--initial-cluster=" + cluster,
-                        "--initial-cluster-token=new",
-                        "--initial-advertise-peer-urls=http://b:2380",
-                        "--data-dir=" + target());
+        var status = run(
+                "restore",
+                file().toString(),
+                "--name=b",
+                "--initial-cluster=" + cluster,
+                "--initial-cluster-token=new",
+                "--initial-advertise-peer-urls=http://b:2380",
+                "--data-dir=" + target());
         assertThat(text(err)).contains("at revision " + (KEYS + 1));
         assertThat(status).isZero();
         try (var data = DataDir.open(target());
@@ -172,12 +171,7 @@ class SnapshotTest {
 
     @Test
     void revisionsMayBeLeftOutAndDeclaredCompacted() throws IOException {
-        run(
-                "restore",
-                file().toString(),
-                "--data-dir=" + target(),
-                "--bump-revision=1000000",
-                "--mark-compacted");
+        run("restore", file().toString(), "--data-dir=" + target(), "--bump-revision=1000000", "--mark-compacted");
         try (var storage = Storage.open(target().resolve("member/state.mv"))) {
             var kv = ReplicatedState.open(storage).kv();
             assertThat(kv.revision()).isEqualTo(KEYS + 1 + 1_000_000);
@@ -187,9 +181,8 @@ class SnapshotTest {
 
     @Test
     void anEmptyDirectoryIsFilledInPlaceAndAnyOtherRefused() throws IOException {
-        var inode =
-                Files.readAttributes(Files.createDirectory(target()), BasicFileAttributes.class)
-                        .fileKey();
+        var inode = Files.readAttributes(Files.createDirectory(target()), BasicFileAttributes.class)
+                .fileKey();
 
         assertThat(run("restore", file().toString(), "--data-dir=" + target())).isZero();
 
@@ -202,17 +195,15 @@ class SnapshotTest {
 
     @Test
     void aBumpWithoutTheMarkGetsAWarning() {
-        assertThat(
-                        run(
-                                "restore",
-                                file().toString(),
-                                "--data-dir=" + target(),
-                                "--bump-revision=100_000_000_000",
-                                "--skip-hash-check=True"))
+        assertThat(run(
+                        "restore",
+                        file().toString(),
+                        "--data-dir=" + target(),
+                        "--bump-revision=100_000_000_000",
+                        "--skip-hash-check=True"))
                 .isZero();
 
-        assertThat(text(err))
-                .contains("Warning: etcd needs --bump-revision and --mark-compacted together");
+        assertThat(text(err)).contains("Warning: etcd needs --bump-revision and --mark-compacted together");
     }
 
     @Test
@@ -221,7 +212,9 @@ class SnapshotTest {
 
         for (var name : List.of("", "member", "member/snap/db", "member/state.mv")) {
             out.reset();
-            assertThat(run("status", target().resolve(name).toString())).as(text(err)).isZero();
+            assertThat(run("status", target().resolve(name).toString()))
+                    .as(text(err))
+                    .isZero();
             assertThat(text(out)).contains("\"revision\":" + (KEYS + 1));
         }
         assertThat(text(err)).doesNotContain("Warning");
@@ -233,7 +226,8 @@ class SnapshotTest {
 
     @Test
     void aMemberOutsideOfItsListIsRefused() {
-        assertThat(run("restore", file().toString(), "--name=x", "--data-dir=" + target())).isOne();
+        assertThat(run("restore", file().toString(), "--name=x", "--data-dir=" + target()))
+                .isOne();
         assertThat(text(err)).contains("couldn't find local name \"x\"");
     }
 
@@ -263,8 +257,7 @@ class SnapshotTest {
     }
 
     private int run(String... args) {
-        return new NodeSnapshotCommand(new PrintStream(out), new PrintStream(err))
-                .run(new ArrayList<>(List.of(args)));
+        return new NodeSnapshotCommand(new PrintStream(out), new PrintStream(err)).run(new ArrayList<>(List.of(args)));
     }
 
     private static String text(ByteArrayOutputStream stream) {

@@ -60,18 +60,15 @@ public final class NotifySocket implements AutoCloseable {
         var linker = Linker.nativeLinker();
         var layouts = new MemoryLayout[arguments.length];
         for (int i = 0; i < layouts.length; i++) {
-            layouts[i] =
-                    switch (arguments[i]) {
-                        case Integer _ -> JAVA_INT;
-                        case Long _ -> JAVA_LONG;
-                        default -> ADDRESS;
-                    };
+            layouts[i] = switch (arguments[i]) {
+                case Integer _ -> JAVA_INT;
+                case Long _ -> JAVA_LONG;
+                default -> ADDRESS;
+            };
         }
         var answer = function.equals("recv") ? JAVA_LONG : JAVA_INT;
-        var handle =
-                linker.downcallHandle(
-                        linker.defaultLookup().find(function).orElseThrow(),
-                        FunctionDescriptor.of(answer, layouts));
+        var handle = linker.downcallHandle(
+                linker.defaultLookup().find(function).orElseThrow(), FunctionDescriptor.of(answer, layouts));
         return ((Number) handle.invokeWithArguments(arguments)).longValue();
     }
 

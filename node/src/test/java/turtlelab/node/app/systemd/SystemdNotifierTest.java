@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 final class SystemdNotifierTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void theNamedSocketGetsADatagram() throws Throwable {

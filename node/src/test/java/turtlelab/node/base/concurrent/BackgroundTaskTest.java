@@ -25,15 +25,12 @@ class BackgroundTaskTest {
     void afterAPauseItContinuesOnItsNamedThread() throws Exception {
         var turns = new CountDownLatch(3);
         var name = new CompletableFuture<String>();
-        try (var _ =
-                BackgroundTask.start(
-                        "counting",
-                        it -> {
-                            name.complete(Thread.currentThread().getName());
-                            while (it.pause(Duration.ofNanos(1))) {
-                                turns.countDown();
-                            }
-                        })) {
+        try (var _ = BackgroundTask.start("counting", it -> {
+            name.complete(Thread.currentThread().getName());
+            while (it.pause(Duration.ofNanos(1))) {
+                turns.countDown();
+            }
+        })) {
             assertThat(turns.await(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(name.join()).isEqualTo("counting");

@@ -28,14 +28,11 @@ class ApplyWorkerTest {
 
     @Test
     void nothingIsAppliedAfterAFailedApply() {
-        var failing =
-                new Task.Run(
-                        () -> {
-                            throw new IllegalArgumentException("a broken disk");
-                        });
+        var failing = new Task.Run(() -> {
+            throw new IllegalArgumentException("a broken disk");
+        });
         assertThatThrownBy(() -> work.run(List.of(failing), done::add)).hasMessage("a broken disk");
-        assertThatThrownBy(() -> work.run(List.of(entry(1)), done::add))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> work.run(List.of(entry(1)), done::add)).isInstanceOf(IllegalStateException.class);
         assertThat(machine.commands()).isEmpty();
     }
 

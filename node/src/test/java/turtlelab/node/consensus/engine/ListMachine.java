@@ -68,8 +68,7 @@ public final class ListMachine implements StateMachine {
     }
 
     @Override
-    public synchronized void changeMembership(
-            RaftEntry entry, AppliedChange change, Membership membership) {
+    public synchronized void changeMembership(RaftEntry entry, AppliedChange change, Membership membership) {
         applied = new AppliedState(entry.position(), membership);
     }
 
@@ -101,8 +100,7 @@ public final class ListMachine implements StateMachine {
         applied = new AppliedState(metadata.position(), metadata.membership());
     }
 
-    private record Snapshot(RaftSnapshotMeta metadata, ByteBuffer bytes)
-            implements RaftSnapshotReader {
+    private record Snapshot(RaftSnapshotMeta metadata, ByteBuffer bytes) implements RaftSnapshotReader {
         @Override
         public int read(ByteBuffer into) {
             if (!bytes.hasRemaining()) {

@@ -36,8 +36,7 @@ class LogLengthTest {
     @Test
     void aFewLargeWritesAreCutFromTheLogOnceTheStateHasThem() throws IOException {
         try (var log = open()) {
-            RaftBootstrap.write(
-                    log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
+            RaftBootstrap.write(log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
         }
         write(100);
         assertThat(machine.commands()).hasSize(100);
@@ -47,8 +46,7 @@ class LogLengthTest {
     @Test
     void aLongLogOfAnEarlierRunIsTruncatedAfterTheNextStart() throws IOException {
         try (var log = open()) {
-            RaftBootstrap.write(
-                    log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
+            RaftBootstrap.write(log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
             for (long i = 2; i < 100; i++) {
                 var entry = new RaftEntry(i, 1, EntryKind.COMMAND, Bytes.utf8(LARGE));
                 log.append(new HardState(1, MemberId.NONE, i - 1), List.of(entry));
@@ -88,29 +86,19 @@ class LogLengthTest {
         Member(Wal wal) throws IOException {
             logWork = new LogWorker(wal);
             var state = LogReplay.into(machine.recovered(), wal, applyWork::run);
-            var ports =
-                    new EnginePorts(
-                            new NoTransport(),
-                            log::add,
-                            apply::add,
-                            _ -> {},
-                            machine,
-                            new NoFailure());
+            var ports = new EnginePorts(new NoTransport(), log::add, apply::add, _ -> {}, machine, new NoFailure());
             var usual = RaftLimits.DEFAULTS;
-            var limits =
-                    new RaftLimits(
-                            usual.appendBytes(),
-                            usual.inFlightAppends(),
-                            usual.inFlightBytes(),
-                            usual.uncommittedBytes(),
-                            usual.unappliedEntries(),
-                            usual.retainedEntries(),
-                            RETAINED,
-                            usual.waitingReads());
+            var limits = new RaftLimits(
+                    usual.appendBytes(),
+                    usual.inFlightAppends(),
+                    usual.inFlightBytes(),
+                    usual.uncommittedBytes(),
+                    usual.unappliedEntries(),
+                    usual.retainedEntries(),
+                    RETAINED,
+                    usual.waitingReads());
             var config = EngineConfig.defaults(new RaftConfig(SELF, 10, 1, true, true, limits));
-            engine =
-                    new EngineLoop(
-                            config, ports, new SplittableRandom(1), RaftRecovery.start(wal, state));
+            engine = new EngineLoop(config, ports, new SplittableRandom(1), RaftRecovery.start(wal, state));
         }
 
         void handle(EngineEvent event) throws IOException {

@@ -37,13 +37,10 @@ class LogReplayTest {
 
         AppliedState catchUp(Wal wal) throws IOException {
             var work = new ApplyWorker(state, state.recovered());
-            return LogReplay.into(
-                    state.recovered(),
-                    wal,
-                    (tasks, done) -> {
-                        tasks.forEach(task -> batches.add(bytes(task)));
-                        work.run(tasks, done);
-                    });
+            return LogReplay.into(state.recovered(), wal, (tasks, done) -> {
+                tasks.forEach(task -> batches.add(bytes(task)));
+                work.run(tasks, done);
+            });
         }
 
         private static long bytes(ApplyWorker.Task task) {

@@ -31,8 +31,7 @@ public final class MemoryLog implements LogStore {
     public void replay(long from, Consumer<RaftEntry> reader) {}
 
     @Override
-    public synchronized void append(@Nullable HardState newHardState, List<RaftEntry> added)
-            throws IOException {
+    public synchronized void append(@Nullable HardState newHardState, List<RaftEntry> added) throws IOException {
         check();
         hardState = newHardState == null ? hardState : newHardState;
         if (!added.isEmpty()) {
@@ -48,7 +47,8 @@ public final class MemoryLog implements LogStore {
     public synchronized List<RaftEntry> read(EntryRange range) {
         long next = range.previous().index() + 1;
         return entries.stream()
-                .filter(it -> it.index() == next && it.term() == range.previous().term())
+                .filter(it ->
+                        it.index() == next && it.term() == range.previous().term())
                 .toList();
     }
 

@@ -108,31 +108,27 @@ final class OutgoingSnapshotTest {
 
     private OutgoingSnapshot sending() {
         var config =
-                EngineConfig.defaults(
-                        new RaftConfig(
-                                new MemberId(1), ELECTION, 1, true, true, RaftLimits.DEFAULTS));
-        var transport =
-                new RaftTransport() {
-                    @Override
-                    public void send(MemberId to, RaftMessage message) {
-                        sent.add(message);
-                    }
+                EngineConfig.defaults(new RaftConfig(new MemberId(1), ELECTION, 1, true, true, RaftLimits.DEFAULTS));
+        var transport = new RaftTransport() {
+            @Override
+            public void send(MemberId to, RaftMessage message) {
+                sent.add(message);
+            }
 
-                    @Override
-                    public void membershipChanged(Membership membership) {}
-                };
-        var fatal =
-                new FatalHandler() {
-                    @Override
-                    public void failed(String what, Throwable cause) {
-                        throw new AssertionError(what, cause);
-                    }
+            @Override
+            public void membershipChanged(Membership membership) {}
+        };
+        var fatal = new FatalHandler() {
+            @Override
+            public void failed(String what, Throwable cause) {
+                throw new AssertionError(what, cause);
+            }
 
-                    @Override
-                    public void removed() {
-                        throw new AssertionError("removed");
-                    }
-                };
+            @Override
+            public void removed() {
+                throw new AssertionError("removed");
+            }
+        };
         var ports = new EnginePorts(transport, _ -> {}, _ -> {}, _ -> {}, new ListMachine(), fatal);
         var route = new OutgoingSnapshot.Route(new MemberId(1), new MemberId(2), 1, 7);
         return new OutgoingSnapshot(config, ports, route, new NoBytes());

@@ -38,8 +38,7 @@ final class PersistGateTest {
         gate.hold(vote());
         gate.hold(accepted(1, 8));
         gate.hold(accepted(2, 9));
-        assertThat(gate.release())
-                .containsExactly(accepted(1, 7), vote(), accepted(1, 8), accepted(2, 9));
+        assertThat(gate.release()).containsExactly(accepted(1, 7), vote(), accepted(1, 8), accepted(2, 9));
     }
 
     private static RaftMessage vote() {

@@ -63,8 +63,7 @@ final class RaftRecoveryTest {
     @Test
     void aSnapshotOfALaterTermForgetsTheVoteOfTheOlder() throws IOException {
         write(new HardState(2, new MemberId(7), 2), 1, 1);
-        assertThat(RaftRecovery.start(log, state(9, 5)).hardState())
-                .isEqualTo(new HardState(5, MemberId.NONE, 9));
+        assertThat(RaftRecovery.start(log, state(9, 5)).hardState()).isEqualTo(new HardState(5, MemberId.NONE, 9));
     }
 
     @Test

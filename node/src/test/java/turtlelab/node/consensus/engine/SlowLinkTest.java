@@ -98,7 +98,8 @@ final class SlowLinkTest {
     private void send(long now, int bytesPerTick, LongUnaryOperator latencyAt) {
         while (!leader.sent.isEmpty()) {
             var message = leader.sent.removeFirst();
-            int data = message instanceof RaftMessage.SnapshotChunk it ? it.data().length() : 0;
+            int data =
+                    message instanceof RaftMessage.SnapshotChunk it ? it.data().length() : 0;
             free = Math.max(free, (double) now) + (double) (data + MESSAGE_BYTES) / bytesPerTick;
             carried += data + (message instanceof RaftMessage.Heartbeat ? 0 : MESSAGE_BYTES);
             link.add(new InFlight(message, now, free + latencyAt.applyAsLong(now)));

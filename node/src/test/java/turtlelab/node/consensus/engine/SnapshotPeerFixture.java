@@ -44,13 +44,7 @@ final class SnapshotPeerFixture implements StateMachine {
         var config = EngineConfig.defaults(RaftConfig.defaults(new MemberId(id)));
         this.snapshotting = new SnapshotWorker(this, config.chunkBytes());
         var ports =
-                new EnginePorts(
-                        new RecordingTransport(),
-                        _ -> {},
-                        apply::add,
-                        snapshots::add,
-                        this,
-                        new NoFailure());
+                new EnginePorts(new RecordingTransport(), _ -> {}, apply::add, snapshots::add, this, new NoFailure());
         this.traffic = new SnapshotTransfers(config, ports, told::add);
     }
 

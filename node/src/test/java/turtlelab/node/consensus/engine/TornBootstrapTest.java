@@ -107,13 +107,11 @@ class TornBootstrapTest {
         var machine = new ListMachine();
         var work = new ApplyWorker(machine, machine.recovered());
         try (var log = open()) {
-            var start =
-                    RaftRecovery.start(log, LogReplay.into(machine.recovered(), log, work::run));
-            var committed =
-                    start.entries().stream()
-                            .filter(entry -> entry.index() > machine.applied())
-                            .filter(entry -> entry.index() <= start.hardState().commit())
-                            .toList();
+            var start = RaftRecovery.start(log, LogReplay.into(machine.recovered(), log, work::run));
+            var committed = start.entries().stream()
+                    .filter(entry -> entry.index() > machine.applied())
+                    .filter(entry -> entry.index() <= start.hardState().commit())
+                    .toList();
             work.run(List.of(new ApplyWorker.Task.Apply(committed)), _ -> {});
         }
         return machine.recovered().membership();

@@ -16,15 +16,13 @@ import turtlelab.node.consensus.RaftMessage;
 class FullFollowerTest {
     private static final MemberId LEADER = new MemberId(1);
     private static final MemberId SELF = new MemberId(2);
-    private static final RaftLimits SMALL =
-            new RaftLimits(1000, 10, 1000, 1000, 1000, 1000, 1000, 10);
+    private static final RaftLimits SMALL = new RaftLimits(1000, 10, 1000, 1000, 1000, 1000, 1000, 10);
 
-    private final Raft follower =
-            new Raft(
-                    RaftConfig.defaults(SELF).withLimits(SMALL),
-                    RaftRules.STRICT,
-                    new SplittableRandom(1),
-                    RaftInitialState.NOTHING);
+    private final Raft follower = new Raft(
+            RaftConfig.defaults(SELF).withLimits(SMALL),
+            RaftRules.STRICT,
+            new SplittableRandom(1),
+            RaftInitialState.NOTHING);
 
     @Test
     void entriesWaitUntilSomeAreApplied() {
@@ -44,12 +42,9 @@ class FullFollowerTest {
     /** The next entry that the follower lacks, committed already. */
     private void append() {
         var last = follower.log().last();
-        var entry =
-                new RaftEntry(last.index() + 1, 1, EntryKind.COMMAND, Bytes.utf8("x".repeat(50)));
-        follower.step(
-                new RaftInput.Received(
-                        new RaftMessage.AppendEntries(
-                                LEADER, SELF, 1, last, List.of(entry), entry.index())));
+        var entry = new RaftEntry(last.index() + 1, 1, EntryKind.COMMAND, Bytes.utf8("x".repeat(50)));
+        follower.step(new RaftInput.Received(
+                new RaftMessage.AppendEntries(LEADER, SELF, 1, last, List.of(entry), entry.index())));
         for (var task : follower.ready().disk()) {
             follower.step(new RaftInput.Persisted(task.number()));
         }

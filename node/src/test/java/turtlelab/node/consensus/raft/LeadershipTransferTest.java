@@ -24,8 +24,7 @@ class LeadershipTransferTest {
 
     @Test
     void aNewLeaderAcceptsAVoterThatHadNoTimeToRespond() {
-        assertThat(run("nodes 3", "campaign 1", "deliver 7"))
-                .contains("1 is LEADER in term 2, leader 1");
+        assertThat(run("nodes 3", "campaign 1", "deliver 7")).contains("1 is LEADER in term 2, leader 1");
         assertThat(run("transfer 1 3", "deliver")).contains("1 has handed over");
     }
 

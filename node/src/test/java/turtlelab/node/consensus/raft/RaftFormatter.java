@@ -23,35 +23,31 @@ final class RaftFormatter {
 
     private static String body(RaftMessage message) {
         return switch (message) {
-            case RaftMessage.PreVoteRequest request ->
-                    "would you vote for " + of(request.last()) + "?";
+            case RaftMessage.PreVoteRequest request -> "would you vote for " + of(request.last()) + "?";
             case RaftMessage.PreVoteResponse answer -> answer.granted() ? "I would" : "I would not";
             case RaftMessage.VoteRequest request ->
-                    (request.transfer() ? "vote, by the leader's wish, for " : "vote for ")
-                            + of(request.last());
+                (request.transfer() ? "vote, by the leader's wish, for " : "vote for ") + of(request.last());
             case RaftMessage.VoteResponse answer -> answer.granted() ? "my vote" : "not my vote";
             case RaftMessage.AppendEntries append ->
-                    "append after %s: %s; commit %d"
-                            .formatted(
-                                    of(append.previous()), of(append.entries()), append.commit());
+                "append after %s: %s; commit %d"
+                        .formatted(of(append.previous()), of(append.entries()), append.commit());
             case RaftMessage.AppendAccepted accepted -> "accepted up to " + accepted.match();
             case RaftMessage.AppendRefused refused ->
-                    "refused after " + refused.previous() + ", at best " + of(refused.hint());
-            case RaftMessage.Heartbeat beat ->
-                    "heartbeat %d; commit %d".formatted(beat.round(), beat.commit());
+                "refused after " + refused.previous() + ", at best " + of(refused.hint());
+            case RaftMessage.Heartbeat beat -> "heartbeat %d; commit %d".formatted(beat.round(), beat.commit());
             case RaftMessage.HeartbeatResponse answer -> "heard " + answer.round();
             case RaftMessage.ForwardedCommands forwarded ->
-                    "please propose "
-                            + forwarded.commands().stream()
-                                    .map(command -> command.utf8())
-                                    .collect(Collectors.joining(" "));
+                "please propose "
+                        + forwarded.commands().stream()
+                                .map(command -> command.utf8())
+                                .collect(Collectors.joining(" "));
             case RaftMessage.ForwardedChange forwarded -> "please " + of(forwarded.change());
             case RaftMessage.ForwardRefused refused -> "not proposed: " + refused.refusal();
             case RaftMessage.ReadIndexRequest _ -> "where may I read?";
             case RaftMessage.ReadIndexResponse answer -> "read at " + answer.index();
             case RaftMessage.TimeoutNow _ -> "campaign now";
             case RaftMessage.SnapshotOffer offer ->
-                    "snapshot as of " + of(offer.metadata().position());
+                "snapshot as of " + of(offer.metadata().position());
             case RaftMessage.SnapshotChunk chunk -> "snapshot from " + chunk.offset();
             case RaftMessage.SnapshotResponse answer -> "snapshot " + answer.stage();
             case RaftMessage.Removed _ -> "you were removed";
@@ -69,28 +65,26 @@ final class RaftFormatter {
     }
 
     static String of(RaftEntry entry) {
-        var what =
-                switch (entry.kind()) {
-                    case EMPTY -> "empty";
-                    case COMMAND -> entry.data().utf8();
-                    case MEMBERSHIP -> of(change(entry));
-                };
+        var what = switch (entry.kind()) {
+            case EMPTY -> "empty";
+            case COMMAND -> entry.data().utf8();
+            case MEMBERSHIP -> of(change(entry));
+        };
         return of(entry.position()) + " " + what;
     }
 
     static String of(MembershipChange change) {
         return switch (change) {
-            case MembershipChange.AddVoter(var id, _) -> "add " + id;
-            case MembershipChange.AddLearner(var id, _) -> "learner " + id;
+            case MembershipChange.AddVoter(var id, var _) -> "add " + id;
+            case MembershipChange.AddLearner(var id, var _) -> "learner " + id;
             case MembershipChange.Promote(var id) -> "promote " + id;
-            case MembershipChange.Update(var id, _) -> "update " + id;
+            case MembershipChange.Update(var id, var _) -> "update " + id;
             case MembershipChange.Remove(var id) -> "remove " + id;
         };
     }
 
     static String of(RoleChange change) {
-        var leader =
-                change.leader().equals(MemberId.NONE) ? "no leader" : "leader " + change.leader();
+        var leader = change.leader().equals(MemberId.NONE) ? "no leader" : "leader " + change.leader();
         return "%s in term %d, %s".formatted(change.role(), change.term(), leader);
     }
 

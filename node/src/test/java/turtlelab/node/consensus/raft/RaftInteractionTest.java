@@ -23,8 +23,7 @@ final class RaftInteractionTest {
     Stream<DynamicTest> interactions() throws IOException {
         var scripts = scripts();
         assertThat(scripts).hasSizeGreaterThanOrEqualTo(15);
-        return scripts.stream()
-                .map(script -> DynamicTest.dynamicTest(name(script), () -> check(script)));
+        return scripts.stream().map(script -> DynamicTest.dynamicTest(name(script), () -> check(script)));
     }
 
     private static void check(Path script) throws IOException {
@@ -61,7 +60,9 @@ final class RaftInteractionTest {
         var here = Path.of("src/test/resources/raft");
         var folder = Files.isDirectory(here) ? here : Path.of("node").resolve(here);
         try (var files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".script")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".script"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -50,8 +50,7 @@ final class ScriptedCluster {
             case "propose" -> propose(node(args, 0), args.subList(1, args.size()));
             case "change" -> change(node(args, 0), args.get(1), id(args, 2));
             case "read" -> node(args, 0).step(new RaftInput.ReadRequested(++lastId));
-            case "transfer" ->
-                    node(args, 0).step(new RaftInput.TransferRequested(++lastId, id(args, 1)));
+            case "transfer" -> node(args, 0).step(new RaftInput.TransferRequested(++lastId, id(args, 1)));
             case "deliver" -> deliver(args.isEmpty() ? MAX_DELIVERIES : number(args, 0));
             case "accepted" -> accepted(node(args, 0), id(args, 1), number(args, 2));
             case "drop" -> network.clear();
@@ -124,9 +123,7 @@ final class ScriptedCluster {
     /** Delivers a peer's acknowledgement of all entries up to an index. */
     private void accepted(ScriptedNode node, MemberId from, int match) {
         long term = node.raft().status().term();
-        node.step(
-                new RaftInput.Received(
-                        new RaftMessage.AppendAccepted(from, node.id(), term, match)));
+        node.step(new RaftInput.Received(new RaftMessage.AppendAccepted(from, node.id(), term, match)));
     }
 
     private void tick(ScriptedNode node, int times) {
@@ -136,19 +133,19 @@ final class ScriptedCluster {
     }
 
     private void propose(ScriptedNode node, List<String> commands) {
-        node.step(new RaftInput.Proposed(++lastId, commands.stream().map(Bytes::utf8).toList()));
+        node.step(new RaftInput.Proposed(
+                ++lastId, commands.stream().map(Bytes::utf8).toList()));
     }
 
     private void change(ScriptedNode node, String operation, MemberId id) {
         var urls = List.of("http://n" + id);
-        MembershipChange change =
-                switch (operation) {
-                    case "add" -> new MembershipChange.AddVoter(id, urls);
-                    case "learner" -> new MembershipChange.AddLearner(id, urls);
-                    case "promote" -> new MembershipChange.Promote(id);
-                    case "remove" -> new MembershipChange.Remove(id);
-                    default -> throw new IllegalArgumentException("unknown change " + operation);
-                };
+        MembershipChange change = switch (operation) {
+            case "add" -> new MembershipChange.AddVoter(id, urls);
+            case "learner" -> new MembershipChange.AddLearner(id, urls);
+            case "promote" -> new MembershipChange.Promote(id);
+            case "remove" -> new MembershipChange.Remove(id);
+            default -> throw new IllegalArgumentException("unknown change " + operation);
+        };
         node.step(new RaftInput.ChangeProposed(++lastId, change, Bytes.EMPTY));
     }
 
@@ -157,10 +154,9 @@ final class ScriptedCluster {
         while (!network.isEmpty() && delivered++ < max) {
             var message = network.removeFirst();
             var receiver = nodes.get(message.to());
-            boolean lost =
-                    receiver == null
-                            || down.contains(message.to())
-                            || cut.contains(List.of(message.from(), message.to()));
+            boolean lost = receiver == null
+                    || down.contains(message.to())
+                    || cut.contains(List.of(message.from(), message.to()));
             output.add(RaftFormatter.of(message) + (lost ? " (lost)" : ""));
             if (!lost) {
                 receiver.step(new RaftInput.Received(message));
@@ -198,18 +194,17 @@ final class ScriptedCluster {
     private void show() {
         for (var node : nodes.values()) {
             var status = node.raft().status();
-            output.add(
-                    "%s %s term %d leader %s last %d commit %d applied %d %s%s"
-                            .formatted(
-                                    node.id(),
-                                    status.role(),
-                                    status.term(),
-                                    status.leader().isNone() ? "-" : status.leader(),
-                                    status.lastIndex(),
-                                    status.commitIndex(),
-                                    status.appliedIndex(),
-                                    RaftFormatter.of(status.membership()),
-                                    down.contains(node.id()) ? " (down)" : ""));
+            output.add("%s %s term %d leader %s last %d commit %d applied %d %s%s"
+                    .formatted(
+                            node.id(),
+                            status.role(),
+                            status.term(),
+                            status.leader().isNone() ? "-" : status.leader(),
+                            status.lastIndex(),
+                            status.commitIndex(),
+                            status.appliedIndex(),
+                            RaftFormatter.of(status.membership()),
+                            down.contains(node.id()) ? " (down)" : ""));
         }
     }
 

@@ -155,12 +155,9 @@ final class ScriptedNode {
         ready.afterPersist().forEach(message -> held.addLast(new Held(handedOut, message)));
         release();
         ready.results().reads().forEach(read -> told.accept(id() + " may read at " + read.index()));
-        ready.results()
-                .refused()
-                .forEach(refused -> told.accept(id() + " is refused: " + refused.refusal()));
+        ready.results().refused().forEach(refused -> told.accept(id() + " is refused: " + refused.refusal()));
         ready.results().transferred().forEach(_ -> told.accept(id() + " has handed over"));
-        ready.snapshotsWanted()
-                .forEach(peer -> told.accept(id() + " wants a snapshot for " + peer));
+        ready.snapshotsWanted().forEach(peer -> told.accept(id() + " wants a snapshot for " + peer));
         if (ready.removed()) {
             told.accept(id() + " hears that it was removed");
         }
@@ -169,7 +166,8 @@ final class ScriptedNode {
 
     private void release() {
         while (!held.isEmpty()
-                && (unsynced.isEmpty() || held.getFirst().task() < unsynced.getFirst().number())) {
+                && (unsynced.isEmpty()
+                        || held.getFirst().task() < unsynced.getFirst().number())) {
             network.accept(held.removeFirst().message());
         }
     }
@@ -186,9 +184,7 @@ final class ScriptedNode {
     }
 
     private static DiskTask withoutHardState(DiskTask task) {
-        return task instanceof DiskTask.Write write
-                ? new DiskTask.Write(write.number(), null, write.entries())
-                : task;
+        return task instanceof DiskTask.Write write ? new DiskTask.Write(write.number(), null, write.entries()) : task;
     }
 
     private void write(DiskTask task) {
@@ -215,10 +211,7 @@ final class ScriptedNode {
             var membership = state.membership();
             if (entry.kind() == EntryKind.MEMBERSHIP) {
                 var change = RaftFormatter.change(entry);
-                membership =
-                        membership.refusal(change).isEmpty()
-                                ? membership.after(change)
-                                : membership;
+                membership = membership.refusal(change).isEmpty() ? membership.after(change) : membership;
             }
             state = new AppliedState(entry.position(), membership);
             told.accept(id() + " applies " + RaftFormatter.of(entry));

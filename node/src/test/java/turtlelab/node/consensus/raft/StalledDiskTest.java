@@ -13,8 +13,7 @@ class StalledDiskTest {
     @Test
     void itTransfersLeadershipAfterAnElectionTimeout() {
         run("nodes 3", "elect 1", "hold-disk 1", "propose 1 x", "deliver");
-        assertThat(run("tick 1 9", "deliver", "tick 1 1", "deliver"))
-                .contains("2 is LEADER in term 3, leader 2");
+        assertThat(run("tick 1 9", "deliver", "tick 1 1", "deliver")).contains("2 is LEADER in term 3, leader 2");
     }
 
     @Test

@@ -35,14 +35,13 @@ final class ApplierTest {
     private final RecordingMachine machine = new RecordingMachine();
     private final BlockingQueue<EngineEvent> done = new LinkedBlockingQueue<>();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
-    private final Applier applier =
-            new Applier(
-                    new ApplyWorker(machine, StateMachine.AppliedState.NOTHING),
-                    machine,
-                    time,
-                    done::add,
-                    16,
-                    (thread, _) -> failures.add(thread));
+    private final Applier applier = new Applier(
+            new ApplyWorker(machine, StateMachine.AppliedState.NOTHING),
+            machine,
+            time,
+            done::add,
+            16,
+            (thread, _) -> failures.add(thread));
     private long index;
 
     @AfterEach
@@ -51,7 +50,8 @@ final class ApplierTest {
         assertThat(failures).isEmpty();
         assertThat(machine.applied)
                 .as("each entry once and in order")
-                .containsExactlyElementsOf(LongStream.rangeClosed(1, index).boxed().toList());
+                .containsExactlyElementsOf(
+                        LongStream.rangeClosed(1, index).boxed().toList());
     }
 
     @Test
@@ -124,10 +124,9 @@ final class ApplierTest {
     }
 
     private void apply(int entries, boolean idle) {
-        var batch =
-                LongStream.range(0, entries)
-                        .mapToObj(_ -> new RaftEntry(++index, 1, EntryKind.COMMAND, Bytes.EMPTY))
-                        .toList();
+        var batch = LongStream.range(0, entries)
+                .mapToObj(_ -> new RaftEntry(++index, 1, EntryKind.COMMAND, Bytes.EMPTY))
+                .toList();
         applier.accept(new ApplyWorker.Task.Apply(batch));
         applier.dispatch(idle);
     }
@@ -138,14 +137,12 @@ final class ApplierTest {
         do {
             apply(1, true);
             awaitDone();
-        } while (machine.appliers.getLast().equals(APPLY_THREAD)
-                && !TimeSource.SYSTEM.isPast(deadline));
+        } while (machine.appliers.getLast().equals(APPLY_THREAD) && !TimeSource.SYSTEM.isPast(deadline));
         assertThat(machine.appliers.getLast()).isEqualTo(Thread.currentThread().getName());
     }
 
     private void awaitDone() throws InterruptedException {
-        assertThat(done.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS))
-                .isInstanceOf(EngineEvent.Applied.class);
+        assertThat(done.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isInstanceOf(EngineEvent.Applied.class);
     }
 
     /** A state machine that records the applying thread and has a configurable latency. */

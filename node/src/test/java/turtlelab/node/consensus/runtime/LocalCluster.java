@@ -95,16 +95,9 @@ final class LocalCluster implements AutoCloseable {
         var limits = RaftLimits.DEFAULTS.retaining(kept);
         var raft = new RaftConfig(id, 50, 5, true, true, limits);
         var config = EngineConfig.defaults(raft).withSnapshots(64, kept);
-        var engineRuntime =
-                new EngineRuntime(
-                        TimeSource.SYSTEM, Duration.ofMillis(4), new SplittableRandom(++seed));
-        var dependencies =
-                new RaftConsensus.Dependencies(
-                        member.log(),
-                        member.machine(),
-                        new LocalTransport(),
-                        member.fatal(),
-                        new ParkingThread());
+        var engineRuntime = new EngineRuntime(TimeSource.SYSTEM, Duration.ofMillis(4), new SplittableRandom(++seed));
+        var dependencies = new RaftConsensus.Dependencies(
+                member.log(), member.machine(), new LocalTransport(), member.fatal(), new ParkingThread());
         var consensus = RaftConsensus.open(config, engineRuntime, dependencies);
         running.put(id, consensus);
         consensus.start();
@@ -160,17 +153,14 @@ final class LocalCluster implements AutoCloseable {
     }
 
     private @Nullable MemberId leader() {
-        var reachable =
-                running.entrySet().stream().filter(e -> !cutOff.contains(e.getKey())).toList();
+        var reachable = running.entrySet().stream()
+                .filter(e -> !cutOff.contains(e.getKey()))
+                .toList();
         for (var candidate : reachable) {
             var status = candidate.getValue().status();
-            boolean agreed =
-                    reachable.stream()
-                            .map(e -> e.getValue().status())
-                            .allMatch(
-                                    other ->
-                                            other.leader().equals(candidate.getKey())
-                                                    && other.term() == status.term());
+            boolean agreed = reachable.stream()
+                    .map(e -> e.getValue().status())
+                    .allMatch(other -> other.leader().equals(candidate.getKey()) && other.term() == status.term());
             if (agreed) {
                 return candidate.getKey();
             }

@@ -36,8 +36,7 @@ final class LogWriterTest {
     private final BlockingQueue<EngineEvent> done = new LinkedBlockingQueue<>();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final LogWriter writer =
-            new LogWriter(
-                    new LogWorker(log), time, done::add, 16, (thread, _) -> failures.add(thread));
+            new LogWriter(new LogWorker(log), time, done::add, 16, (thread, _) -> failures.add(thread));
     private long number;
 
     @AfterEach
@@ -130,8 +129,7 @@ final class LogWriterTest {
 
     private void awaitDone(int reports) throws InterruptedException {
         for (int i = 0; i < reports; i++) {
-            assertThat(done.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS))
-                    .isInstanceOf(EngineEvent.Persisted.class);
+            assertThat(done.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isInstanceOf(EngineEvent.Persisted.class);
         }
     }
 

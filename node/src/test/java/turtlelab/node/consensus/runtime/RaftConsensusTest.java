@@ -34,10 +34,8 @@ final class RaftConsensusTest {
             var first = cluster.member(new MemberId(1)).machine().commands();
             assertThat(first).doesNotHaveDuplicates().hasSize(300);
             assertThat(cluster.ids())
-                    .allSatisfy(
-                            id ->
-                                    assertThat(cluster.member(id).machine().commands())
-                                            .isEqualTo(first));
+                    .allSatisfy(id ->
+                            assertThat(cluster.member(id).machine().commands()).isEqualTo(first));
         }
     }
 
@@ -48,8 +46,7 @@ final class RaftConsensusTest {
             propose(cluster, leader, "x");
             awaitCommands(cluster, 1);
             for (var id : cluster.ids()) {
-                long index =
-                        readIndex(cluster.node(id)).get(TestTimeouts.seconds(20), TimeUnit.SECONDS);
+                long index = readIndex(cluster.node(id)).get(TestTimeouts.seconds(20), TimeUnit.SECONDS);
                 assertThat(index).isGreaterThanOrEqualTo(5);
             }
         }
@@ -80,8 +77,7 @@ final class RaftConsensusTest {
             propose(cluster, next, "meanwhile");
             cluster.start(leader);
             awaitCommands(cluster, 2);
-            assertThat(cluster.member(leader).machine().commands())
-                    .containsExactly("before", "meanwhile");
+            assertThat(cluster.member(leader).machine().commands()).containsExactly("before", "meanwhile");
         }
     }
 
@@ -94,8 +90,7 @@ final class RaftConsensusTest {
             for (int i = 0; i < 500; i++) {
                 propose(cluster, leader, "c" + i);
             }
-            cluster.await(
-                    () -> cluster.member(leader).machine().commands().size() == 500, "500 here");
+            cluster.await(() -> cluster.member(leader).machine().commands().size() == 500, "500 here");
             cluster.start(slow.orElseThrow());
             awaitCommands(cluster, 500);
             var log = cluster.member(slow.orElseThrow()).log();
@@ -119,10 +114,10 @@ final class RaftConsensusTest {
                 assertThat(refusals.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS))
                         .isEqualTo(RaftRefusal.NOT_LEADER);
             }
-            assertThat(cluster.node(first).status().membership().contains(FOURTH)).isFalse();
+            assertThat(cluster.node(first).status().membership().contains(FOURTH))
+                    .isFalse();
             cluster.node(first).propose(change, Bytes.EMPTY, term, refusals::add);
-            cluster.await(
-                    () -> cluster.node(first).status().membership().contains(FOURTH), "change");
+            cluster.await(() -> cluster.node(first).status().membership().contains(FOURTH), "change");
             assertThat(refusals).isEmpty();
         }
     }
@@ -134,15 +129,10 @@ final class RaftConsensusTest {
             propose(cluster, first, "alone");
             awaitCommands(cluster, 1);
             cluster.node(first)
-                    .propose(
-                            new MembershipChange.AddVoter(FOURTH, List.of("http://n4")),
-                            Bytes.EMPTY,
-                            0,
-                            refusal -> {
-                                throw new AssertionError(refusal);
-                            });
-            cluster.await(
-                    () -> cluster.node(first).status().membership().isVoter(FOURTH), "change");
+                    .propose(new MembershipChange.AddVoter(FOURTH, List.of("http://n4")), Bytes.EMPTY, 0, refusal -> {
+                        throw new AssertionError(refusal);
+                    });
+            cluster.await(() -> cluster.node(first).status().membership().isVoter(FOURTH), "change");
             cluster.join(FOURTH);
             cluster.awaitLeader();
             propose(cluster, cluster.awaitLeader(), "together");
@@ -155,9 +145,8 @@ final class RaftConsensusTest {
         try (var cluster = new LocalCluster(3, 10_000)) {
             var leader = cluster.awaitLeader();
             cluster.await(
-                    () ->
-                            cluster.node(leader).status().progress().values().stream()
-                                    .allMatch(peer -> peer.recentlyActive()),
+                    () -> cluster.node(leader).status().progress().values().stream()
+                            .allMatch(peer -> peer.recentlyActive()),
                     "active followers");
             long term = cluster.node(leader).status().term();
             cluster.node(leader).transferAndClose(Duration.ofSeconds(5));
@@ -174,24 +163,18 @@ final class RaftConsensusTest {
             var inside = new AtomicBoolean();
             var met = new AtomicInteger();
             var errands = new AtomicInteger();
-            cluster.member(leader)
-                    .machine()
-                    .whileApplying(
-                            _ -> {
-                                inside.set(true);
-                                LockSupport.parkNanos(200_000);
-                                inside.set(false);
-                            });
+            cluster.member(leader).machine().whileApplying(_ -> {
+                inside.set(true);
+                LockSupport.parkNanos(200_000);
+                inside.set(false);
+            });
             for (int i = 1; i <= 300; i++) {
                 propose(cluster, leader, "c" + i);
                 int wanted = i;
-                assertThat(
-                                cluster.node(leader)
-                                        .betweenBatches(
-                                                () -> {
-                                                    met.addAndGet(inside.get() ? 1 : 0);
-                                                    errands.incrementAndGet();
-                                                }))
+                assertThat(cluster.node(leader).betweenBatches(() -> {
+                            met.addAndGet(inside.get() ? 1 : 0);
+                            errands.incrementAndGet();
+                        }))
                         .isTrue();
                 cluster.await(() -> errands.get() == wanted, "errand");
             }
@@ -207,10 +190,9 @@ final class RaftConsensusTest {
             var machine = cluster.member(leader).machine();
             propose(cluster, leader, "whole");
             awaitCommands(cluster, 1);
-            machine.whileApplying(
-                    _ -> {
-                        throw new IllegalStateException("half way");
-                    });
+            machine.whileApplying(_ -> {
+                throw new IllegalStateException("half way");
+            });
             cluster.node(leader).propose(Bytes.utf8("half"), _ -> {});
             assertThat(cluster.member(leader).fatal().awaitFailed()).isTrue();
             assertThat(cluster.node(leader).betweenBatches(() -> {})).isFalse();
@@ -251,29 +233,24 @@ final class RaftConsensusTest {
 
     private static void awaitCommands(LocalCluster cluster, int count) {
         cluster.await(
-                () ->
-                        cluster.ids().stream()
-                                .allMatch(
-                                        id ->
-                                                cluster.member(id).machine().commands().size()
-                                                        >= count),
+                () -> cluster.ids().stream()
+                        .allMatch(id -> cluster.member(id).machine().commands().size() >= count),
                 count + " commands everywhere");
     }
 
     private static CompletableFuture<Long> readIndex(Consensus consensus) {
         var point = new CompletableFuture<Long>();
-        consensus.readIndex(
-                new Consensus.ReadCallback() {
-                    @Override
-                    public void confirmed(long index) {
-                        point.complete(index);
-                    }
+        consensus.readIndex(new Consensus.ReadCallback() {
+            @Override
+            public void confirmed(long index) {
+                point.complete(index);
+            }
 
-                    @Override
-                    public void refused(RaftRefusal refusal) {
-                        point.completeExceptionally(new IOException(refusal.name()));
-                    }
-                });
+            @Override
+            public void refused(RaftRefusal refusal) {
+                point.completeExceptionally(new IOException(refusal.name()));
+            }
+        });
         return point;
     }
 }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FileLogDirectoryTest {
     private static final int SEGMENT = 64 << 10;
 
-    @TempDir Path temporary;
+    @TempDir
+    Path temporary;
 
     private Wal open() throws IOException {
         return new Wal(FileLogDirectory.open(temporary.resolve("member/wal")), SEGMENT);
@@ -82,10 +83,8 @@ class FileLogDirectoryTest {
             wal.append(null, List.of(entry(2, 1, Wal.FIRST_SEGMENT_BYTES / 2)));
             wal.sync();
         }
-        assertThat(directory.resolve("0000000000000000-0000000000000001.wal"))
-                .hasSize(Wal.FIRST_SEGMENT_BYTES);
-        assertThat(directory.resolve("0000000000000001-0000000000000002.wal"))
-                .hasSize(3 * Wal.FIRST_SEGMENT_BYTES);
+        assertThat(directory.resolve("0000000000000000-0000000000000001.wal")).hasSize(Wal.FIRST_SEGMENT_BYTES);
+        assertThat(directory.resolve("0000000000000001-0000000000000002.wal")).hasSize(3 * Wal.FIRST_SEGMENT_BYTES);
     }
 
     private static String mode(Path path) {

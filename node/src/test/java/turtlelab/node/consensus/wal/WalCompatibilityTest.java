@@ -22,13 +22,13 @@ import turtlelab.node.consensus.RaftEntry;
  * replaced suffix, a membership change and a torn write at the end.
  */
 class WalCompatibilityTest {
-    private static final List<String> FILES =
-            List.of(
-                    "0000000000000000-0000000000000001.wal",
-                    "0000000000000001-000000000000001f.wal",
-                    "0000000000000002-0000000000000032.wal");
+    private static final List<String> FILES = List.of(
+            "0000000000000000-0000000000000001.wal",
+            "0000000000000001-000000000000001f.wal",
+            "0000000000000002-0000000000000032.wal");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeEach
     void copy() throws IOException {
@@ -40,8 +40,7 @@ class WalCompatibilityTest {
     }
 
     private static InputStream open(String file) {
-        return Objects.requireNonNull(
-                WalCompatibilityTest.class.getResourceAsStream("first-form/" + file));
+        return Objects.requireNonNull(WalCompatibilityTest.class.getResourceAsStream("first-form/" + file));
     }
 
     @Test

@@ -38,12 +38,11 @@ class WalCrashTest {
         var disk = new SimulatedDisk();
         var model = new WalModel();
         var steps = new int[] {0};
-        disk.setFaults(
-                _ -> {
-                    if (++steps[0] == crashAt) {
-                        throw new PowerLossException();
-                    }
-                });
+        disk.setFaults(_ -> {
+            if (++steps[0] == crashAt) {
+                throw new PowerLossException();
+            }
+        });
         var context = "crash at step %d, seed %d".formatted(crashAt, seed);
         try {
             runLifecycle(disk, model);
@@ -88,14 +87,13 @@ class WalCrashTest {
         var disk = new SimulatedDisk();
         var model = new WalModel();
         for (int life = 0; life < 6; life++) {
-            disk.setFaults(
-                    _ -> {
-                        switch (random.nextInt(120)) {
-                            case 0 -> throw new PowerLossException();
-                            case 1 -> throw new IOException("fails");
-                            default -> {}
-                        }
-                    });
+            disk.setFaults(_ -> {
+                switch (random.nextInt(120)) {
+                    case 0 -> throw new PowerLossException();
+                    case 1 -> throw new IOException("fails");
+                    default -> {}
+                }
+            });
             try (var wal = open(disk)) {
                 wal.recovered();
                 var writer = new MirroredWriter(wal, model);
@@ -109,8 +107,7 @@ class WalCrashTest {
         }
     }
 
-    private void recover(
-            SimulatedDisk disk, WalModel model, SplittableRandom random, String context)
+    private void recover(SimulatedDisk disk, WalModel model, SplittableRandom random, String context)
             throws IOException {
         disk.setFaults(DiskFaultHook.NONE);
         if (random.nextInt(8) == 0) {
@@ -161,17 +158,13 @@ class WalCrashTest {
             var now = model.now();
             var last = now.last().index();
             var term = Math.max(now.hardState().term(), 1) + (random.nextInt(6) == 0 ? 1 : 0);
-            var floor = Math.max(now.start().index(), Math.min(last, now.hardState().commit()));
+            var floor =
+                    Math.max(now.start().index(), Math.min(last, now.hardState().commit()));
             switch (random.nextInt(12)) {
                 case 0, 1, 2, 3, 4 -> {
-                    var from =
-                            random.nextInt(4) == 0
-                                    ? random.nextLong(floor, last + 1) + 1
-                                    : last + 1;
+                    var from = random.nextInt(4) == 0 ? random.nextLong(floor, last + 1) + 1 : last + 1;
                     var to = from + random.nextInt(random.nextInt(10) == 0 ? 60 : 5);
-                    append(
-                            random.nextBoolean() ? state(term, floor) : null,
-                            entries(from, to, term));
+                    append(random.nextBoolean() ? state(term, floor) : null, entries(from, to, term));
                 }
                 case 5 -> append(state(term, random.nextLong(floor, last + 1)), List.of());
                 case 6 -> {

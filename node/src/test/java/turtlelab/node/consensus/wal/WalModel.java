@@ -75,7 +75,8 @@ final class WalModel {
         State from(long released) {
             var term = Math.max(hardState.term(), last().term());
             var vote = term > hardState.term() ? MemberId.NONE : hardState.vote();
-            var rest = entries.stream().filter(entry -> entry.index() > released).toList();
+            var rest =
+                    entries.stream().filter(entry -> entry.index() > released).toList();
             var beginning = start.index() <= released ? LogPosition.ORIGIN : start;
             return new State(new HardState(term, vote, hardState.commit()), beginning, rest);
         }

@@ -21,7 +21,8 @@ import turtlelab.node.sim.disk.SimulatedDisk;
 class WalReadTest {
     private static final long TERM = 3;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
@@ -33,26 +34,17 @@ class WalReadTest {
             wal.append(null, List.copyOf(written));
             var read = new ArrayList<>(written);
             for (int step = 0; step < 300; step++) {
-                written.add(
-                        WalFixtures.entry(
-                                written.getLast().index() + 1,
-                                TERM,
-                                random.nextInt(1 << random.nextInt(1, 13))));
+                written.add(WalFixtures.entry(
+                        written.getLast().index() + 1, TERM, random.nextInt(1 << random.nextInt(1, 13))));
                 wal.append(null, List.of(written.getLast()));
                 if (random.nextInt(4) == 0) {
-                    read.addAll(
-                            wal.read(
-                                    new LogStore.EntryRange(
-                                            read.getLast().position(),
-                                            written.getLast().index(),
-                                            random.nextInt(8_000))));
+                    read.addAll(wal.read(new LogStore.EntryRange(
+                            read.getLast().position(), written.getLast().index(), random.nextInt(8_000))));
                     wal.release(read.getLast().index());
                 }
             }
             read.addAll(
-                    wal.read(
-                            new LogStore.EntryRange(
-                                    read.getLast().position(), Long.MAX_VALUE, Integer.MAX_VALUE)));
+                    wal.read(new LogStore.EntryRange(read.getLast().position(), Long.MAX_VALUE, Integer.MAX_VALUE)));
             assertThat(read).isEqualTo(written);
         }
     }
@@ -78,23 +70,17 @@ class WalReadTest {
             }
         }
         var segment = folder.resolve(new SegmentName(0, 1).file());
-        ByteMutator.fuzz(
-                List.of(Files.readAllBytes(segment)),
-                500,
-                bytes -> {
-                    Files.write(segment, bytes);
-                    try (var directory = FileLogDirectory.open(folder)) {
-                        var found =
-                                Objects.requireNonNull(
-                                                WalRecovery.read(
-                                                        directory, WalRules.STRICT, Long.MAX_VALUE))
-                                        .recovered()
-                                        .entries();
-                        assertThat(found).isEqualTo(entries.subList(0, found.size()));
-                        return true;
-                    } catch (WalCorruptedException _) {
-                        return false;
-                    }
-                });
+        ByteMutator.fuzz(List.of(Files.readAllBytes(segment)), 500, bytes -> {
+            Files.write(segment, bytes);
+            try (var directory = FileLogDirectory.open(folder)) {
+                var found = Objects.requireNonNull(WalRecovery.read(directory, WalRules.STRICT, Long.MAX_VALUE))
+                        .recovered()
+                        .entries();
+                assertThat(found).isEqualTo(entries.subList(0, found.size()));
+                return true;
+            } catch (WalCorruptedException _) {
+                return false;
+            }
+        });
     }
 }

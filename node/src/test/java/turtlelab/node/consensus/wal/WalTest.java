@@ -37,8 +37,7 @@ class WalTest {
             wal.append(state(2, 4), List.of());
             wal.sync();
         }
-        assertThat(reopen(disk))
-                .isEqualTo(new Recovered(state(2, 4), LogPosition.ORIGIN, entries(1, 5, 2)));
+        assertThat(reopen(disk)).isEqualTo(new Recovered(state(2, 4), LogPosition.ORIGIN, entries(1, 5, 2)));
     }
 
     @Test
@@ -56,8 +55,7 @@ class WalTest {
     void aGapIsABugAndClosesTheLog() throws IOException {
         try (var wal = open(disk)) {
             wal.append(null, entries(1, 2, 1));
-            assertThatThrownBy(() -> wal.append(null, entries(4, 4, 1)))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> wal.append(null, entries(4, 4, 1))).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(wal::sync).hasMessageContaining("after an earlier failure");
         }
     }
@@ -136,8 +134,7 @@ class WalTest {
             assertThatThrownBy(wal::sync).hasMessageContaining("after an earlier failure");
             assertThatThrownBy(() -> wal.append(null, entries(2, 2, 1)))
                     .hasMessageContaining("after an earlier failure");
-            assertThatThrownBy(() -> wal.release(1))
-                    .hasMessageContaining("after an earlier failure");
+            assertThatThrownBy(() -> wal.release(1)).hasMessageContaining("after an earlier failure");
         }
     }
 

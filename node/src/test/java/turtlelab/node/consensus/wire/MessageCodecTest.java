@@ -23,17 +23,14 @@ final class MessageCodecTest {
 
     @Test
     void thereIsAnExampleOfEveryType() {
-        assertThat(SampleMessages.all().stream().map(MessageType::of))
-                .contains(MessageType.values());
+        assertThat(SampleMessages.all().stream().map(MessageType::of)).contains(MessageType.values());
     }
 
     @ParameterizedTest
     @MethodSource("turtlelab.node.consensus.wire.SampleMessages#changes")
-    void everyChangeComesBackWithItsContext(MembershipChange change)
-            throws MalformedMessageException {
+    void everyChangeComesBackWithItsContext(MembershipChange change) throws MalformedMessageException {
         var data = ChangeCodec.encode(change, Bytes.utf8("context"));
-        assertThat(ChangeCodec.decode(data))
-                .isEqualTo(new ChangeCodec.Proposal(change, Bytes.utf8("context")));
+        assertThat(ChangeCodec.decode(data)).isEqualTo(new ChangeCodec.Proposal(change, Bytes.utf8("context")));
     }
 
     @ParameterizedTest
@@ -42,17 +39,18 @@ final class MessageCodecTest {
         var whole = MessageCodec.encode(message);
         for (int length = 0; length < whole.remaining(); length++) {
             var part = whole.slice(whole.position(), length);
-            assertThatThrownBy(() -> MessageCodec.decode(part))
-                    .isInstanceOf(MalformedMessageException.class);
+            assertThatThrownBy(() -> MessageCodec.decode(part)).isInstanceOf(MalformedMessageException.class);
         }
     }
 
     @Test
     void trailingBytesAreMalformed() {
         var encoded = MessageCodec.encode(SampleMessages.all().getFirst());
-        var longer = ByteBuffer.allocate(encoded.remaining() + 1).put(encoded).put((byte) 0).flip();
-        assertThatThrownBy(() -> MessageCodec.decode(longer))
-                .isInstanceOf(MalformedMessageException.class);
+        var longer = ByteBuffer.allocate(encoded.remaining() + 1)
+                .put(encoded)
+                .put((byte) 0)
+                .flip();
+        assertThatThrownBy(() -> MessageCodec.decode(longer)).isInstanceOf(MalformedMessageException.class);
     }
 
     @Test

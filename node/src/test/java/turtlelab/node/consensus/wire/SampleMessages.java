@@ -36,16 +36,13 @@ final class SampleMessages {
                 new RaftMessage.AppendRefused(A, B, 4, 12, POSITION),
                 new RaftMessage.Heartbeat(A, B, 4, 5, 6),
                 new RaftMessage.HeartbeatResponse(A, B, 4, 6),
-                new RaftMessage.ForwardedCommands(
-                        A, B, 4, -9, List.of(Bytes.utf8("x"), Bytes.EMPTY, Bytes.utf8("yz"))),
-                new RaftMessage.ForwardedChange(
-                        A, B, 4, -9, changes().getFirst(), Bytes.utf8("who")),
+                new RaftMessage.ForwardedCommands(A, B, 4, -9, List.of(Bytes.utf8("x"), Bytes.EMPTY, Bytes.utf8("yz"))),
+                new RaftMessage.ForwardedChange(A, B, 4, -9, changes().getFirst(), Bytes.utf8("who")),
                 new RaftMessage.ForwardRefused(A, B, 4, -9, RaftRefusal.STOPPED),
                 new RaftMessage.ReadIndexRequest(A, B, 4, -3),
                 new RaftMessage.ReadIndexResponse(A, B, 4, -3, 8),
                 new RaftMessage.TimeoutNow(A, B, 4),
-                new RaftMessage.SnapshotOffer(
-                        A, B, 4, 77, new RaftSnapshotMeta(POSITION, membership())),
+                new RaftMessage.SnapshotOffer(A, B, 4, 77, new RaftSnapshotMeta(POSITION, membership())),
                 new RaftMessage.SnapshotChunk(A, B, 4, 77, 1024, Bytes.utf8("image"), -5, true),
                 new RaftMessage.SnapshotResponse(A, B, 4, 77, Stage.REJECTED, 2048),
                 new RaftMessage.Removed(A, B, 4));

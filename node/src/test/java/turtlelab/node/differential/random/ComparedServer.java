@@ -18,8 +18,7 @@ final class ComparedServer implements AutoCloseable {
     static final int LEASES = 3;
 
     private static final Pattern REVISION = Pattern.compile(" revision: (\\d+)");
-    private static final Pattern UNORDERED =
-            Pattern.compile("(?:keys: \"\\w+\" |leases \\{ ID: \\d+ } )+");
+    private static final Pattern UNORDERED = Pattern.compile("(?:keys: \"\\w+\" |leases \\{ ID: \\d+ } )+");
 
     private final OracleServer server;
     private final ScriptGrpcClient grpc;
@@ -42,7 +41,8 @@ final class ComparedServer implements AutoCloseable {
     String keys(String method, String target) throws IOException {
         var reply = send(method, "/v2/keys" + target);
         var index = reply.headers().get("x-etcd-index");
-        return masked("%d at %s %s".formatted(reply.status(), index, reply.body().strip()));
+        return masked(
+                "%d at %s %s".formatted(reply.status(), index, reply.body().strip()));
     }
 
     V3WatchRecorder watchStream() {

@@ -37,14 +37,10 @@ final class RandomKvRequests {
     }
 
     RequestRandom.Fields range() {
-        var target =
-                "sort_target: " + requestRandom.oneOf("KEY", "VERSION", "CREATE", "MOD", "VALUE");
+        var target = "sort_target: " + requestRandom.oneOf("KEY", "VERSION", "CREATE", "MOD", "VALUE");
         var order = " sort_order: " + requestRandom.oneOf("ASCEND", "DESCEND");
         boolean isLimited = requestRandom.percent(35);
-        var revision =
-                requestRandom.percent(15)
-                        ? requestRandom.oneOf("-1", "-2")
-                        : requestRandom.nearNow();
+        var revision = requestRandom.percent(15) ? requestRandom.oneOf("-1", "-2") : requestRandom.nearNow();
         var bound = requestRandom.oneOf("min_mod", "max_mod", "min_create", "max_create");
         return keys(true)
                 .maybe(25, "revision: " + revision)
@@ -62,10 +58,7 @@ final class RandomKvRequests {
 
     /** One key, a range, or a range that is empty or has no end. */
     RequestRandom.Fields keys(boolean mayBeOpen) {
-        var end =
-                mayBeOpen && requestRandom.percent(50)
-                        ? OPEN_END
-                        : requestRandom.oneOf("b", "c", "e", "e");
+        var end = mayBeOpen && requestRandom.percent(50) ? OPEN_END : requestRandom.oneOf("b", "c", "e", "e");
         return key().maybe(60, "range_end: \"" + end + "\"");
     }
 
@@ -98,15 +91,13 @@ final class RandomKvRequests {
     }
 
     private RequestField compare() {
-        var operand =
-                requestRandom.oneOf(
-                        "target: VERSION version: " + requestRandom.below(3),
-                        "target: CREATE create_revision: "
-                                + requestRandom.oneOf("0", requestRandom.nearNow()),
-                        "target: MOD mod_revision: " + requestRandom.nearNow(),
-                        "target: LEASE lease: " + requestRandom.below(3),
-                        "target: VALUE " + value(),
-                        "target: VALUE version: 1");
+        var operand = requestRandom.oneOf(
+                "target: VERSION version: " + requestRandom.below(3),
+                "target: CREATE create_revision: " + requestRandom.oneOf("0", requestRandom.nearNow()),
+                "target: MOD mod_revision: " + requestRandom.nearNow(),
+                "target: LEASE lease: " + requestRandom.below(3),
+                "target: VALUE " + value(),
+                "target: VALUE version: 1");
         return (requestRandom.percent(30) ? keys(true) : key())
                 .always("result: " + requestRandom.oneOf("EQUAL", "GREATER", "LESS", "NOT_EQUAL"))
                 .always(operand)
@@ -114,9 +105,7 @@ final class RandomKvRequests {
     }
 
     private RequestRandom.Fields key() {
-        return requestRandom
-                .fields()
-                .maybe(98, "key: \"" + requestRandom.oneOf("a", "a", "ab", "b", "c", "d") + '"');
+        return requestRandom.fields().maybe(98, "key: \"" + requestRandom.oneOf("a", "a", "ab", "b", "c", "d") + '"');
     }
 
     private String value() {

@@ -29,7 +29,6 @@ record RandomRequest(Api api, String target, List<RequestField> fields) {
 
     /** All variants with one field removed. */
     Stream<RandomRequest> simpler() {
-        return SequenceShrinker.simpler(fields, RequestField::simpler)
-                .map(it -> new RandomRequest(api, target, it));
+        return SequenceShrinker.simpler(fields, RequestField::simpler).map(it -> new RandomRequest(api, target, it));
     }
 }

@@ -34,13 +34,9 @@ class RandomRequestsIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        var etcd =
-                OPENED.add(
-                        OracleServer.startEtcd(Files.createDirectory(folder.resolve("e")), QUICK));
+        var etcd = OPENED.add(OracleServer.startEtcd(Files.createDirectory(folder.resolve("e")), QUICK));
         var node = OPENED.add(OracleServer.startNode(folder, QUICK));
-        pair =
-                new ServerPair(
-                        OPENED.add(new ComparedServer(etcd)), OPENED.add(new ComparedServer(node)));
+        pair = new ServerPair(OPENED.add(new ComparedServer(etcd)), OPENED.add(new ComparedServer(node)));
     }
 
     @AfterAll
@@ -65,8 +61,7 @@ class RandomRequestsIT {
             if (whole.differs()) {
                 var least = pair.run(shrunk(sequence.subList(0, whole.played())));
                 fail(
-                        "etcd and turtled differ; again with -Drandom.first=%d"
-                                + " -Drandom.seeds=1%n%s",
+                        "etcd and turtled differ; again with -Drandom.first=%d" + " -Drandom.seeds=1%n%s",
                         seed, (least.differs() ? least : whole).text());
             }
         }
@@ -74,8 +69,7 @@ class RandomRequestsIT {
 
     private static List<RandomRequest> shrunk(List<RandomRequest> failing) {
         long deadline = System.nanoTime() + SHRINK_TIMEOUT.toNanos();
-        return new SequenceShrinker(less -> System.nanoTime() < deadline && differs(less))
-                .shrink(failing);
+        return new SequenceShrinker(less -> System.nanoTime() < deadline && differs(less)).shrink(failing);
     }
 
     private static boolean differs(List<RandomRequest> sequence) {

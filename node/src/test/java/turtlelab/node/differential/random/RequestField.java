@@ -27,8 +27,7 @@ sealed interface RequestField {
 
         @Override
         public Stream<RequestField> simpler() {
-            return SequenceShrinker.simpler(fields, RequestField::simpler)
-                    .map(less -> new Message(name, less));
+            return SequenceShrinker.simpler(fields, RequestField::simpler).map(less -> new Message(name, less));
         }
     }
 

@@ -53,10 +53,7 @@ final class SequenceGenerator {
 
     /** Always physical: what etcd removes in the background would be a race. */
     private RandomRequest compaction() {
-        var revision =
-                requestRandom.percent(90)
-                        ? requestRandom.nearNow()
-                        : requestRandom.oneOf("0", "-1");
+        var revision = requestRandom.percent(90) ? requestRandom.nearNow() : requestRandom.oneOf("0", "-1");
         return requestRandom
                 .fields()
                 .always("physical: true revision: " + revision)
@@ -67,10 +64,7 @@ final class SequenceGenerator {
         var lease = requestRandom.fields();
         return switch (requestRandom.below(10)) {
             case 0, 1 -> lease.always("ID: " + id).to(CALL, "Lease/LeaseRevoke");
-            case 2, 3 ->
-                    lease.always("ID: " + id)
-                            .maybe(70, "keys: true")
-                            .to(CALL, "Lease/LeaseTimeToLive");
+            case 2, 3 -> lease.always("ID: " + id).maybe(70, "keys: true").to(CALL, "Lease/LeaseTimeToLive");
             case 4 -> lease.always("ID: " + id).to(CALL, "Lease/LeaseKeepAlive");
             case 5 -> lease.to(CALL, "Lease/LeaseLeases");
             default -> {
@@ -81,52 +75,45 @@ final class SequenceGenerator {
     }
 
     private RandomRequest watch(RandomKvRequests kv) {
-        var create =
-                kv.keys(true)
-                        .maybe(35, "start_revision: " + requestRandom.nearNow())
-                        .maybe(60, "prev_kv: true")
-                        .maybe(15, "filters: NOPUT")
-                        .maybe(15, "filters: NODELETE")
-                        .maybe(35, "watch_id: " + requestRandom.below(4))
-                        .maybe(15, "fragment: true")
-                        .maybe(15, "progress_notify: true");
-        return requestRandom
-                .fields()
-                .always(create.named("create_request"))
-                .to(WATCH_STREAM, "Watch");
+        var create = kv.keys(true)
+                .maybe(35, "start_revision: " + requestRandom.nearNow())
+                .maybe(60, "prev_kv: true")
+                .maybe(15, "filters: NOPUT")
+                .maybe(15, "filters: NODELETE")
+                .maybe(35, "watch_id: " + requestRandom.below(4))
+                .maybe(15, "fragment: true")
+                .maybe(15, "progress_notify: true");
+        return requestRandom.fields().always(create.named("create_request")).to(WATCH_STREAM, "Watch");
     }
 
     private RandomRequest cancel() {
-        var cancel =
-                requestRandom
-                        .fields()
-                        .always("watch_id: " + requestRandom.below(5))
-                        .named("cancel_request");
+        var cancel = requestRandom
+                .fields()
+                .always("watch_id: " + requestRandom.below(5))
+                .named("cancel_request");
         return requestRandom.fields().always(cancel).to(WATCH_STREAM, "Watch");
     }
 
     private RandomRequest v2() {
-        var key =
-                requestRandom.oneOf(
-                        "/a", "/a", "/b", "/a/x", "/a/y", "/b/x", "/a/x/z", "/a/_hidden");
+        var key = requestRandom.oneOf("/a", "/a", "/b", "/a/x", "/a/y", "/b/x", "/a/x/z", "/a/_hidden");
         return switch (requestRandom.below(10)) {
             case 0 -> v2Watch();
             case 1 -> content().to(V2_KEYS, "POST " + key);
             case 2, 3 ->
-                    conditions(requestRandom.fields())
-                            .maybe(35, "dir=true")
-                            .maybe(35, "recursive=true")
-                            .to(V2_KEYS, "DELETE " + key);
+                conditions(requestRandom.fields())
+                        .maybe(35, "dir=true")
+                        .maybe(35, "recursive=true")
+                        .to(V2_KEYS, "DELETE " + key);
             case 4 ->
-                    requestRandom
-                            .fields()
-                            .maybe(50, "recursive=true")
-                            .maybe(20, "quorum=true")
-                            .to(V2_KEYS, "GET " + requestRandom.oneOf("", key));
+                requestRandom
+                        .fields()
+                        .maybe(50, "recursive=true")
+                        .maybe(20, "quorum=true")
+                        .to(V2_KEYS, "GET " + requestRandom.oneOf("", key));
             default ->
-                    conditions(content())
-                            .maybe(35, "prevExist=" + requestRandom.oneOf("true", "false"))
-                            .to(V2_KEYS, "PUT " + key);
+                conditions(content())
+                        .maybe(35, "prevExist=" + requestRandom.oneOf("true", "false"))
+                        .to(V2_KEYS, "PUT " + key);
         };
     }
 
@@ -144,10 +131,7 @@ final class SequenceGenerator {
 
     private RequestRandom.Fields conditions(RequestRandom.Fields fields) {
         return fields.maybe(15, "prevValue=" + requestRandom.oneOf("eft", "newt", "newt", ""))
-                .maybe(
-                        12,
-                        "prevIndex="
-                                + requestRandom.oneOf(requestRandom.nearNow(), "@+0", "0", "x"));
+                .maybe(12, "prevIndex=" + requestRandom.oneOf(requestRandom.nearNow(), "@+0", "0", "x"));
     }
 
     /** Watches a top-level key; from a past index only if no hidden key is below it. */
@@ -155,10 +139,7 @@ final class SequenceGenerator {
         var key = requestRandom.oneOf("", "/a", "/b");
         boolean recursive = requestRandom.percent(60);
         boolean mayLookBack = !recursive || key.equals("/b");
-        var how =
-                mayLookBack && requestRandom.percent(50)
-                        ? "waitIndex=" + requestRandom.nearNow()
-                        : "stream=true";
+        var how = mayLookBack && requestRandom.percent(50) ? "waitIndex=" + requestRandom.nearNow() : "stream=true";
         return requestRandom
                 .fields()
                 .maybe(recursive ? 100 : 0, "recursive=true")

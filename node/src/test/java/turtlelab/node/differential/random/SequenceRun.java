@@ -66,10 +66,7 @@ final class SequenceRun implements AutoCloseable {
 
     private boolean responsesMatch(RandomRequest request) throws Exception {
         var body = resolved(request);
-        lines.add(
-                request.target()
-                        + (request.api() == RandomRequest.Api.V2_WATCH ? " wait " : " ")
-                        + body);
+        lines.add(request.target() + (request.api() == RandomRequest.Api.V2_WATCH ? " wait " : " ") + body);
         return switch (request.api()) {
             case CALL -> call(request.target(), body);
             case WATCH_STREAM -> watch(body);
@@ -95,12 +92,10 @@ final class SequenceRun implements AutoCloseable {
         }
         long now = request.api().isV2() ? turtled.v2Index() : turtled.revision();
         long avoided = request.api() == RandomRequest.Api.WATCH_STREAM ? compacted : 0;
-        return NEAR_NOW.matcher(body)
-                .replaceAll(
-                        near -> {
-                            long meant = Math.max(1, now + Long.parseLong(near.group(1)));
-                            return Long.toString(meant == avoided ? meant + 1 : meant);
-                        });
+        return NEAR_NOW.matcher(body).replaceAll(near -> {
+            long meant = Math.max(1, now + Long.parseLong(near.group(1)));
+            return Long.toString(meant == avoided ? meant + 1 : meant);
+        });
     }
 
     private boolean call(String call, String body) throws Exception {

@@ -61,11 +61,7 @@ final class SequenceShrinker {
         var places = IntStream.range(0, all.size()).boxed().toList();
         return Stream.concat(
                 places.stream().map(at -> replaced(all, at, List.of())),
-                places.stream()
-                        .flatMap(
-                                at ->
-                                        simpler.apply(all.get(at))
-                                                .map(it -> replaced(all, at, List.of(it)))));
+                places.stream().flatMap(at -> simpler.apply(all.get(at)).map(it -> replaced(all, at, List.of(it)))));
     }
 
     private static <T> List<T> replaced(List<T> all, int at, List<T> others) {

@@ -9,12 +9,8 @@ import org.junit.jupiter.api.Test;
 class SequenceShrinkerTest {
     @Test
     void aSeedAlwaysGivesTheSameSequenceAndAnotherSeedAnotherOne() {
-        assertThat(SequenceGenerator.v3(7))
-                .isEqualTo(SequenceGenerator.v3(7))
-                .isNotEqualTo(SequenceGenerator.v3(8));
-        assertThat(SequenceGenerator.v2(7))
-                .isEqualTo(SequenceGenerator.v2(7))
-                .isNotEqualTo(SequenceGenerator.v2(8));
+        assertThat(SequenceGenerator.v3(7)).isEqualTo(SequenceGenerator.v3(7)).isNotEqualTo(SequenceGenerator.v3(8));
+        assertThat(SequenceGenerator.v2(7)).isEqualTo(SequenceGenerator.v2(7)).isNotEqualTo(SequenceGenerator.v2(8));
     }
 
     @Test

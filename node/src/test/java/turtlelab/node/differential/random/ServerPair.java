@@ -45,8 +45,7 @@ final class ServerPair {
             }
             comparedServer.call("KV/DeleteRange", "key: \"\\000\" range_end: \"\\000\"");
             comparedServer.call("KV/Put", PUT);
-            comparedServer.call(
-                    "KV/Compact", "physical: true revision: " + comparedServer.revision());
+            comparedServer.call("KV/Compact", "physical: true revision: " + comparedServer.revision());
         }
     }
 

@@ -25,8 +25,7 @@ final class V2WatchRecorder implements AutoCloseable {
     }
 
     /** Returns once the response headers arrive; from then on the watch misses no event. */
-    static V2WatchRecorder open(HttpClient http, String url)
-            throws IOException, InterruptedException {
+    static V2WatchRecorder open(HttpClient http, String url) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).build();
         var answer = http.send(request, BodyHandlers.ofLines());
         var watch = new V2WatchRecorder(answer.statusCode(), answer.body());

@@ -62,7 +62,10 @@ final class V3WatchRecorder implements AutoCloseable {
         var events = List.of(response.substring(0, response.length() - 1).split("events ", -1));
         return events.size() == 1
                 ? List.of(new Received(watch, ComparedServer.masked(response)))
-                : events.stream().skip(1).map(it -> new Received(watch, it.strip())).toList();
+                : events.stream()
+                        .skip(1)
+                        .map(it -> new Received(watch, it.strip()))
+                        .toList();
     }
 
     private static List<String> inOrder(List<Received> received) {

@@ -24,18 +24,13 @@ class AdmissionFlowControllerTest {
         "70000, 0",
         "900000, 16384"
     })
-    void aRequestBegunBeforeItsWindowShrinksGetsAWindowUpdate(int value, int early)
-            throws Exception {
-        var put =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("k"))
-                        .setValue(ByteString.copyFrom(new byte[value]));
+    void aRequestBegunBeforeItsWindowShrinksGetsAWindowUpdate(int value, int early) throws Exception {
+        var put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setValue(ByteString.copyFrom(new byte[value]));
         try (var port = new TestPort();
-                var client =
-                        new EagerHttp2Client(
-                                port.address(),
-                                "/etcdserverpb.KV/Put",
-                                put.build().toByteArray())) {
+                var client = new EagerHttp2Client(
+                        port.address(), "/etcdserverpb.KV/Put", put.build().toByteArray())) {
             client.beginWith(early);
             assertThat(PutResponse.parseFrom(client.finish()).getHeader().getRevision())
                     .isEqualTo(2);

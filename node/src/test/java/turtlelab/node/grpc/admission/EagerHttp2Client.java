@@ -46,12 +46,11 @@ final class EagerHttp2Client implements AutoCloseable {
         socket.setSoTimeout(TIMEOUT_MILLIS);
         in = new DataInputStream(socket.getInputStream());
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        request =
-                ByteBuffer.allocate(5 + message.length)
-                        .put((byte) 0)
-                        .putInt(message.length)
-                        .put(message)
-                        .array();
+        request = ByteBuffer.allocate(5 + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message)
+                .array();
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
         write(SETTINGS, 0, 0, new byte[0]);
         write(HEADERS, END_OF_HEADERS, STREAM, headers(path));
@@ -125,14 +124,13 @@ final class EagerHttp2Client implements AutoCloseable {
     /** Each as a literal of HPACK. */
     private static byte[] headers(String path) {
         var block = new ByteArrayOutputStream();
-        for (var header :
-                List.of(
-                        ":method POST",
-                        ":scheme http",
-                        ":path " + path,
-                        ":authority turtle",
-                        "content-type application/grpc",
-                        "te trailers")) {
+        for (var header : List.of(
+                ":method POST",
+                ":scheme http",
+                ":path " + path,
+                ":authority turtle",
+                "content-type application/grpc",
+                "te trailers")) {
             block.write(0);
             for (var half : header.split(" ", 2)) {
                 block.write(half.length());

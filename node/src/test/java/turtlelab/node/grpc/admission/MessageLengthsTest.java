@@ -23,7 +23,8 @@ class MessageLengthsTest {
 
     @Test
     void ofSeveralInOneFrameTheLongestCounts() {
-        assertThat(read(0, 0, 0, 0, 1, 9, 0, 0, 0, 0, 3, 9, 9, 9, 0, 0, 0, 0, 0)).isEqualTo(3);
+        assertThat(read(0, 0, 0, 0, 1, 9, 0, 0, 0, 0, 3, 9, 9, 9, 0, 0, 0, 0, 0))
+                .isEqualTo(3);
         assertThat(lengths.isComplete()).isTrue();
     }
 
@@ -45,9 +46,7 @@ class MessageLengthsTest {
         }
         List<Long> seen = new ArrayList<>();
         while (stream.isReadable()) {
-            long length =
-                    lengths.read(
-                            stream.readSlice(Math.min(random.nextInt(5), stream.readableBytes())));
+            long length = lengths.read(stream.readSlice(Math.min(random.nextInt(5), stream.readableBytes())));
             if (length != MessageLengths.NONE) {
                 seen.add(length);
             }

@@ -68,8 +68,8 @@ final class AuthorizationCost {
 
     private Metadata logIn() {
         var letters = tokens.newSecret();
-        var alice =
-                new AuthInfo(AuthInfo.Method.LOGIN, "alice", replica.state().accounts().revision());
+        var alice = new AuthInfo(
+                AuthInfo.Method.LOGIN, "alice", replica.state().accounts().revision());
         tokens.register(new Command.LogIn(SimpleTokens.digest(letters), alice));
         var headers = new Metadata();
         headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), letters + ".1");
@@ -80,14 +80,16 @@ final class AuthorizationCost {
         var put = new Operation.Put(Bytes.utf8("app42/key"), Bytes.EMPTY, 0, false, false, false);
         long start = TimeSource.SYSTEM.nanos();
         for (int i = 0; i < PUTS; i++) {
-            guard.call(this::authorizeOnEachMember, new Command.Write(put), headers).join();
+            guard.call(this::authorizeOnEachMember, new Command.Write(put), headers)
+                    .join();
         }
         return (TimeSource.SYSTEM.nanos() - start) / 1e3 / PUTS;
     }
 
     private CompletableFuture<RpcResult<Void>> authorizeOnEachMember(Command put, AuthInfo auth) {
         for (int member = 0; member < MEMBERS; member++) {
-            if (guard.check(auth, RequiredPermission.of(Command.sentBy(auth, put))).isPresent()) {
+            if (guard.check(auth, RequiredPermission.of(Command.sentBy(auth, put)))
+                    .isPresent()) {
                 throw new IllegalStateException("alice was refused");
             }
         }

@@ -61,15 +61,11 @@ class LockCancellationTest {
         var gone = new AtomicBoolean();
         var interrupted = new CompletableFuture<Boolean>();
         var server =
-                new BlockingCall<String, String>(
-                        "observe",
-                        guard,
-                        _ -> RequiredPermission.Level.ANYBODY,
-                        (_, _) -> {
-                            reading.countDown();
-                            eventually("the client leaves", gone::get);
-                            interrupted.complete(Thread.currentThread().isInterrupted());
-                        });
+                new BlockingCall<String, String>("observe", guard, _ -> RequiredPermission.Level.ANYBODY, (_, _) -> {
+                    reading.countDown();
+                    eventually("the client leaves", gone::get);
+                    interrupted.complete(Thread.currentThread().isInterrupted());
+                });
         var call = server.open(new Client<>(), new Metadata());
         call.request("who leads?");
         assertThat(reading.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
@@ -99,9 +95,7 @@ class LockCancellationTest {
         second.closed();
         eventually(
                 "his key and his lease are gone",
-                () ->
-                        keys("e/") == 1
-                                && replica.state().leases().grantedFrom(0).size() == leases - 1);
+                () -> keys("e/") == 1 && replica.state().leases().grantedFrom(0).size() == leases - 1);
     }
 
     @Test
@@ -132,7 +126,7 @@ class LockCancellationTest {
         var end = prefix.substring(0, prefix.length() - 1) + "0";
         var below = new KeyRange(Bytes.utf8(prefix), Bytes.utf8(end));
         return replica.state().kv().range(new Operation.Range(below, RangeOptions.ALL))
-                        instanceof KvResponse.Success(KvResult.Ranged(_, var count, _, _))
+                        instanceof KvResponse.Success(KvResult.Ranged(var _, var count, var _, var _))
                 ? count
                 : -1;
     }
@@ -142,7 +136,10 @@ class LockCancellationTest {
     }
 
     private static CampaignRequest candidate(String value) {
-        return CampaignRequest.newBuilder().setName(bytes("e")).setValue(bytes(value)).build();
+        return CampaignRequest.newBuilder()
+                .setName(bytes("e"))
+                .setValue(bytes(value))
+                .build();
     }
 
     private static ByteString bytes(String text) {

@@ -41,13 +41,12 @@ import turtlelab.node.state.mvcc.Operation;
  * clients watch from it or use it as a fencing token. Another write directly follows each one here.
  */
 class LockRevisionTest {
-    private static final LeaderKey LEADER =
-            LeaderKey.newBuilder()
-                    .setName(bytes("e"))
-                    .setKey(bytes("e/1"))
-                    .setRev(2)
-                    .setLease(1)
-                    .build();
+    private static final LeaderKey LEADER = LeaderKey.newBuilder()
+            .setName(bytes("e"))
+            .setKey(bytes("e/1"))
+            .setRev(2)
+            .setLease(1)
+            .build();
 
     private final FakeReplica replica = new FakeReplica();
     private final LockQueues queues = LockQueues.start(replica, StandaloneLessor.of(replica));
@@ -55,8 +54,7 @@ class LockRevisionTest {
     private final LockCalls locks = new LockCalls(guard, queues);
     private final ElectionCalls elections = new ElectionCalls(guard, queues);
     private final AtomicBoolean writing = new AtomicBoolean();
-    private volatile Operation next =
-            new Operation.Put(Bytes.utf8("other"), Bytes.EMPTY, 0, false, false, false);
+    private volatile Operation next = new Operation.Put(Bytes.utf8("other"), Bytes.EMPTY, 0, false, false, false);
 
     @BeforeEach
     void grantLeases() {
@@ -112,21 +110,20 @@ class LockRevisionTest {
     void proclaimAndResignReturnTheirOwnRevisions() throws Exception {
         campaign("one");
         var proclaim = ProclaimRequest.newBuilder().setLeader(LEADER).setValue(bytes("two"));
-        assertThat(
-                        responseOf(elections.proclaim(proclaim.build(), AuthInfo.ANONYMOUS))
-                                .getHeader()
-                                .getRevision())
+        assertThat(responseOf(elections.proclaim(proclaim.build(), AuthInfo.ANONYMOUS))
+                        .getHeader()
+                        .getRevision())
                 .isEqualTo(4);
         var resign = ResignRequest.newBuilder().setLeader(LEADER);
-        assertThat(
-                        responseOf(elections.resign(resign.build(), AuthInfo.ANONYMOUS))
-                                .getHeader()
-                                .getRevision())
+        assertThat(responseOf(elections.resign(resign.build(), AuthInfo.ANONYMOUS))
+                        .getHeader()
+                        .getRevision())
                 .isEqualTo(6);
     }
 
     private CompletableFuture<ResponseHeader> lock(long lease) {
-        var request = LockRequest.newBuilder().setName(bytes("l")).setLease(lease).build();
+        var request =
+                LockRequest.newBuilder().setName(bytes("l")).setLease(lease).build();
         return ask(locks.lock(), request).thenApply(LockResponse::getHeader);
     }
 
@@ -137,9 +134,8 @@ class LockRevisionTest {
 
     private long campaign(String value) throws Exception {
         var request = CampaignRequest.newBuilder().setName(bytes("e")).setLease(1);
-        return revision(
-                ask(elections.campaign(), request.setValue(bytes(value)).build())
-                        .thenApply(CampaignResponse::getHeader));
+        return revision(ask(elections.campaign(), request.setValue(bytes(value)).build())
+                .thenApply(CampaignResponse::getHeader));
     }
 
     private static long revision(CompletableFuture<ResponseHeader> header) throws Exception {

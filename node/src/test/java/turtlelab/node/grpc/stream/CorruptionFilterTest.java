@@ -20,8 +20,7 @@ class CorruptionFilterTest {
     private final List<EtcdError> failures = new ArrayList<>();
 
     private CompletableFuture<RpcResult<String>> ask() {
-        return guard.<String, String>wrapUnary(
-                        (_, _) -> CompletableFuture.completedFuture(RpcResult.ok("answer")))
+        return guard.<String, String>wrapUnary((_, _) -> CompletableFuture.completedFuture(RpcResult.ok("answer")))
                 .handle("question", AuthInfo.ANONYMOUS);
     }
 

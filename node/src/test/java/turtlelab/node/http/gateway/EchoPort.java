@@ -34,31 +34,17 @@ final class EchoPort implements AutoCloseable {
         try (var opening = new Closer()) {
             var api = new V3Api(List.of(), List.of(echo.rpc()));
             var limits = RequestLimits.STANDARD;
-            var rpc =
-                    opening.add(
-                            RpcServer.start(
-                                    api,
-                                    echo.replica,
-                                    AdmissionConfig.of(limits, new ThrowingHandler()),
-                                    KeepalivePolicy.STANDARD));
-            var gateway =
-                    new JsonGateway(
-                            api, limits, TIMEOUT, List.of(HandlerType.GET, HandlerType.POST));
+            var rpc = opening.add(RpcServer.start(
+                    api, echo.replica, AdmissionConfig.of(limits, new ThrowingHandler()), KeepalivePolicy.STANDARD));
+            var gateway = new JsonGateway(api, limits, TIMEOUT, List.of(HandlerType.GET, HandlerType.POST));
             var addresses = List.of(new InetSocketAddress(HOST, 0));
-            front =
-                    opening.add(
-                            ConnectionMux.open(
-                                    new PortConfig(
-                                            "echo",
-                                            new ListenAddresses(addresses),
-                                            TimeSource.SYSTEM),
-                                    List.of(
-                                            new ProtocolRoute(
-                                                    ProtocolMatcher.HTTP2, rpc.receiver())),
-                                    config -> {
-                                        gateway.addTo(config.routes);
-                                        gateway.addTo(config.jetty);
-                                    }));
+            front = opening.add(ConnectionMux.open(
+                    new PortConfig("echo", new ListenAddresses(addresses), TimeSource.SYSTEM),
+                    List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
+                    config -> {
+                        gateway.addTo(config.routes);
+                        gateway.addTo(config.jetty);
+                    }));
             opened = opening.keep();
         }
     }

@@ -30,8 +30,7 @@ final class EchoRpc {
     final AtomicInteger requests = new AtomicInteger();
 
     StreamingRpc<LeaseKeepAliveRequest, LeaseKeepAliveResponse> rpc() {
-        return StreamingRpc.of(
-                LeaseGrpc.getLeaseKeepAliveMethod(), PATH, leader.wrap(this::openStream));
+        return StreamingRpc.of(LeaseGrpc.getLeaseKeepAliveMethod(), PATH, leader.wrap(this::openStream));
     }
 
     private StreamListener<LeaseKeepAliveRequest> openStream(

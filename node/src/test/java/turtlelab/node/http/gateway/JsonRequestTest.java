@@ -10,8 +10,7 @@ import turtlelab.api.KVGrpc;
 import turtlelab.node.base.ByteMutator;
 
 class JsonRequestTest {
-    private static final String TXN =
-            """
+    private static final String TXN = """
             {"compare":[{"key":"YQ==","target":"MOD","result":1,"mod_revision":"17"}],
              "success":[{"requestPut":{"key":[1,2,255],"value":"Yg==","lease":-7,"prevKv":true}},
                null],
@@ -20,25 +19,19 @@ class JsonRequestTest {
 
     @Test
     void damagedJsonIsParsedOrRefusedWithAReason() {
-        ByteMutator.fuzz(
-                List.of(TXN.getBytes(UTF_8)),
-                4_000,
-                body -> {
-                    try {
-                        return JsonRequest.read(body, KVGrpc.getTxnMethod()).isInitialized();
-                    } catch (BadJsonException e) {
-                        assertThat(e).message().isNotBlank();
-                        return false;
-                    }
-                });
+        ByteMutator.fuzz(List.of(TXN.getBytes(UTF_8)), 4_000, body -> {
+            try {
+                return JsonRequest.read(body, KVGrpc.getTxnMethod()).isInitialized();
+            } catch (BadJsonException e) {
+                assertThat(e).message().isNotBlank();
+                return false;
+            }
+        });
     }
 
     @Test
     void tooDeepJsonIsRefusedWithTheLimit() {
-        assertThatThrownBy(
-                        () ->
-                                JsonRequest.read(
-                                        "[".repeat(1_001).getBytes(UTF_8), KVGrpc.getTxnMethod()))
+        assertThatThrownBy(() -> JsonRequest.read("[".repeat(1_001).getBytes(UTF_8), KVGrpc.getTxnMethod()))
                 .hasMessage("JSON is nested deeper than 1000 levels");
     }
 }

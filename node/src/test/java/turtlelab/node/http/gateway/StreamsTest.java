@@ -124,23 +124,19 @@ class StreamsTest {
     private static LeaseGrpc.LeaseStub requiringLeader(ManagedChannel channel) {
         var demand = new Metadata();
         demand.put(RequireLeaderFilter.HEADER, "true");
-        return LeaseGrpc.newStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(demand));
+        return LeaseGrpc.newStub(channel).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(demand));
     }
 
     @Test
     void severalObjectsInOneBodyAreAnsweredLineByLine() throws Exception {
         var response = post("{\"ID\":1} {\"ID\":\"2\"}\n{\"ID\":3}");
         assertThat(response.statusCode()).isEqualTo(200);
-        assertThat(response.body())
-                .isEqualTo(
-                        """
+        assertThat(response.body()).isEqualTo("""
                         {"result":{"ID":"1"}}
                         {"result":{"ID":"2"}}
                         {"result":{"ID":"3"}}
                         """);
-        assertThat(response.headers().firstValue("Grpc-Metadata-Content-Type"))
-                .contains("application/grpc");
+        assertThat(response.headers().firstValue("Grpc-Metadata-Content-Type")).contains("application/grpc");
     }
 
     @Test
@@ -152,9 +148,8 @@ class StreamsTest {
 
     @Test
     void aStreamThatFailsSaysSoInItsStatusOrInItsLastLine() throws Exception {
-        var error =
-                "{\"error\":{\"grpc_code\":5,\"http_code\":404,\"message\":\"etcdserver: requested"
-                        + " lease not found\",\"http_status\":\"Not Found\"}}";
+        var error = "{\"error\":{\"grpc_code\":5,\"http_code\":404,\"message\":\"etcdserver: requested"
+                + " lease not found\",\"http_status\":\"Not Found\"}}";
         var first = post("{\"ID\":13}");
         assertThat(first.statusCode()).isEqualTo(404);
         assertThat(first.body()).isEqualTo(error);
@@ -167,9 +162,7 @@ class StreamsTest {
     void brokenJsonIsRefusedAtFirstAndEndsTheRequestsLater() throws Exception {
         var first = post("{\"ID\":");
         assertThat(first.statusCode()).isEqualTo(500);
-        assertThat(first.body())
-                .isEqualTo(
-                        "{\"error\":\"unexpected EOF\",\"message\":\"unexpected EOF\",\"code\":2}");
+        assertThat(first.body()).isEqualTo("{\"error\":\"unexpected EOF\",\"message\":\"unexpected EOF\",\"code\":2}");
         assertThat(post("{\"ID\":1}{\"I").body()).isEqualTo("{\"result\":{\"ID\":\"1\"}}\n");
         assertThat(post("{\"ID\":1,\"x\":\"" + "y".repeat(100_000) + "\"}").statusCode())
                 .isGreaterThanOrEqualTo(400);
@@ -228,11 +221,10 @@ class StreamsTest {
     @Test
     void overAWebSocketAClientThatDoesNotReadCostsBoundedMemory() throws Exception {
         var url = URI.create("ws://%s:%d/v3%s".formatted(port.host(), port.port(), EchoRpc.PATH));
-        var reader =
-                new WebSocket.Listener() {
-                    @Override
-                    public void onOpen(WebSocket socket) {} // requests no messages
-                };
+        var reader = new WebSocket.Listener() {
+            @Override
+            public void onOpen(WebSocket socket) {} // requests no messages
+        };
         try (var http = HttpClient.newHttpClient()) {
             var socket = http.newWebSocketBuilder().buildAsync(url, reader).join();
             socket.sendText("{\"ID\":100000000}", true).join();
@@ -246,13 +238,10 @@ class StreamsTest {
     private long awaitStall() {
         var same = new AtomicInteger();
         var before = new AtomicLong(-1);
-        await(
-                () -> {
-                    var now = port.echo.sent.get();
-                    return now == before.getAndSet(now)
-                            ? same.incrementAndGet() == 10
-                            : same.getAndSet(0) < 0;
-                });
+        await(() -> {
+            var now = port.echo.sent.get();
+            return now == before.getAndSet(now) ? same.incrementAndGet() == 10 : same.getAndSet(0) < 0;
+        });
         return before.get();
     }
 
@@ -270,15 +259,12 @@ class StreamsTest {
     }
 
     private static void begin(Socket socket) throws Exception {
-        socket.getOutputStream()
-                .write(
-                        """
+        socket.getOutputStream().write("""
                         POST /v3/lease/keepalive HTTP/1.1\r
                         Host: a\r
                         Transfer-Encoding: chunked\r
                         \r
-                        """
-                                .getBytes(UTF_8));
+                        """.getBytes(UTF_8));
     }
 
     private static void chunk(Socket socket, String text) throws Exception {
@@ -303,7 +289,9 @@ class StreamsTest {
     }
 
     private ManagedChannel channel() {
-        return NettyChannelBuilder.forAddress(port.host(), port.port()).usePlaintext().build();
+        return NettyChannelBuilder.forAddress(port.host(), port.port())
+                .usePlaintext()
+                .build();
     }
 
     private static LeaseKeepAliveRequest id(long id) {

@@ -28,24 +28,24 @@ class HealthEndpointTest {
     void inASlowedLabTheReadIsSkipped() throws Exception {
         var replica = new FakeReplica();
         replica.holdReads();
-        var slowed =
-                new TimeSource() {
-                    @Override
-                    public long nanos() {
-                        return 0;
-                    }
+        var slowed = new TimeSource() {
+            @Override
+            public long nanos() {
+                return 0;
+            }
 
-                    @Override
-                    public Instant now() {
-                        return Instant.EPOCH;
-                    }
+            @Override
+            public Instant now() {
+                return Instant.EPOCH;
+            }
 
-                    @Override
-                    public boolean isSlowed() {
-                        return true;
-                    }
-                };
-        assertThat(check(new HealthEndpoint(replica, Duration.ofMillis(1), slowed))).isEmpty();
+            @Override
+            public boolean isSlowed() {
+                return true;
+            }
+        };
+        assertThat(check(new HealthEndpoint(replica, Duration.ofMillis(1), slowed)))
+                .isEmpty();
     }
 
     private static String check(HealthEndpoint health) throws Exception {

@@ -32,9 +32,7 @@ class MetricsEndpointTest {
     })
     void aNumberIsWrittenAsGoWritesIt(double number, String text) throws IOException {
         page.gauge("pond_depth", "At most 2.0", () -> number);
-        assertThat(page.scrape(List.of()))
-                .contains("At most 2.0\n")
-                .endsWith("\npond_depth " + text + "\n");
+        assertThat(page.scrape(List.of())).contains("At most 2.0\n").endsWith("\npond_depth " + text + "\n");
     }
 
     @Test

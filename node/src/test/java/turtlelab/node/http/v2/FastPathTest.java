@@ -56,8 +56,7 @@ class FastPathTest {
                 "DELETE | /v2/keys/a?prevValue=no  | ''",
                 "DELETE | /v2/keys/d               | ''"
             })
-    void aPlainRequestAndAnUnusualOneAreAnsweredAlike(String method, String target, String body)
-            throws Exception {
+    void aPlainRequestAndAnUnusualOneAreAnsweredAlike(String method, String target, String body) throws Exception {
         var plain = response(method, target, body, "Accept: */*");
         close();
         open();
@@ -72,8 +71,7 @@ class FastPathTest {
         try (var socket = connect()) {
             for (int i = 1; i <= 3; i++) {
                 write(socket, put("/a", "value=" + i));
-                assertThat(readResponse(socket.getInputStream()))
-                        .contains("\"value\":\"" + i + "\"");
+                assertThat(readResponse(socket.getInputStream())).contains("\"value\":\"" + i + "\"");
             }
         }
     }
@@ -137,8 +135,7 @@ class FastPathTest {
         }
     }
 
-    private RawHttp.Reply response(String method, String target, String body, String header)
-            throws Exception {
+    private RawHttp.Reply response(String method, String target, String body, String header) throws Exception {
         port.http().send(new RawHttp.Request("PUT", "/v2/keys/a", List.of(), "value=0"));
         port.http().send(new RawHttp.Request("PUT", "/v2/keys/d", List.of(), "dir=true"));
         return port.http().send(new RawHttp.Request(method, target, List.of(header), body));
@@ -181,13 +178,12 @@ class FastPathTest {
             assertThat(next).as("connection closed after %s", head).isNotNegative();
             head.append((char) next);
         }
-        var length =
-                head.toString()
-                        .lines()
-                        .filter(line -> line.startsWith("Content-Length: "))
-                        .map(line -> line.substring(16))
-                        .findFirst()
-                        .orElseThrow();
+        var length = head.toString()
+                .lines()
+                .filter(line -> line.startsWith("Content-Length: "))
+                .map(line -> line.substring(16))
+                .findFirst()
+                .orElseThrow();
         return head + new String(in.readNBytes(Integer.parseInt(length)), US_ASCII);
     }
 }

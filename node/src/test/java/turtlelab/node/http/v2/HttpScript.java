@@ -45,20 +45,17 @@ public record HttpScript(List<Block> blocks) {
             var lines = text.lines().filter(line -> !line.startsWith("#")).toList();
             int dashes = lines.contains(DASHES) ? lines.indexOf(DASHES) : lines.size();
             int ours = lines.contains(OURS) ? lines.indexOf(OURS) : lines.size();
-            var why =
-                    text.lines()
-                            .filter(line -> line.startsWith("#"))
-                            .map(line -> line.substring(1).strip())
-                            .collect(Collectors.joining(" "));
+            var why = text.lines()
+                    .filter(line -> line.startsWith("#"))
+                    .map(line -> line.substring(1).strip())
+                    .collect(Collectors.joining(" "));
             return dashes == 0
                     ? Optional.empty()
-                    : Optional.of(
-                            new Block(
-                                    why,
-                                    lines.subList(0, dashes),
-                                    joined(lines, dashes, ours),
-                                    Optional.of(joined(lines, ours, lines.size()))
-                                            .filter(response -> !response.isEmpty())));
+                    : Optional.of(new Block(
+                            why,
+                            lines.subList(0, dashes),
+                            joined(lines, dashes, ours),
+                            Optional.of(joined(lines, ours, lines.size())).filter(response -> !response.isEmpty())));
         }
 
         private static String joined(List<String> lines, int before, int end) {
@@ -120,42 +117,34 @@ public record HttpScript(List<Block> blocks) {
         var first = expanded(head).split(" ", 2);
         var rest = lines.subList(1, lines.size());
         var headers = rest.stream().filter(line -> !line.startsWith("|")).toList();
-        var body =
-                rest.stream()
-                        .filter(line -> line.startsWith("|"))
-                        .map(line -> expanded(line.substring(1).strip()))
-                        .collect(Collectors.joining("\n"));
+        var body = rest.stream()
+                .filter(line -> line.startsWith("|"))
+                .map(line -> expanded(line.substring(1).strip()))
+                .collect(Collectors.joining("\n"));
         return new RawHttp.Request(first[0], first[1], headers, body);
     }
 
     private static String expanded(String text) {
         return SHORT.matcher(text)
-                .replaceAll(
-                        part ->
-                                Matcher.quoteReplacement(
-                                        part.group(1).repeat(Integer.parseInt(part.group(2)))));
+                .replaceAll(part -> Matcher.quoteReplacement(part.group(1).repeat(Integer.parseInt(part.group(2)))));
     }
 
     private static String shortened(String text) {
-        return LONG.matcher(text)
-                .replaceAll(
-                        part -> {
-                            var unit = part.group(1);
-                            int count = part.group().length() / unit.length();
-                            return Matcher.quoteReplacement("{" + unit + "*" + count + "}");
-                        });
+        return LONG.matcher(text).replaceAll(part -> {
+            var unit = part.group(1);
+            int count = part.group().length() / unit.length();
+            return Matcher.quoteReplacement("{" + unit + "*" + count + "}");
+        });
     }
 
     private static String shown(RawHttp.Reply reply) {
         var text = new StringBuilder().append(reply.status());
-        reply.headers()
-                .forEach(
-                        (name, value) -> {
-                            if (isCompared(name)) {
-                                text.append('\n').append(name).append(": ");
-                                text.append(name.startsWith("x-raft-") ? "#" : shortened(value));
-                            }
-                        });
+        reply.headers().forEach((name, value) -> {
+            if (isCompared(name)) {
+                text.append('\n').append(name).append(": ");
+                text.append(name.startsWith("x-raft-") ? "#" : shortened(value));
+            }
+        });
         if (!reply.body().isEmpty()) {
             text.append('\n').append(masked(reply.body()).replace("\n", "¶"));
         }

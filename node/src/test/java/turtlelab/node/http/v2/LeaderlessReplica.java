@@ -35,13 +35,9 @@ final class LeaderlessReplica implements Replica {
     private final Maintenance maintenance = new FakeReplica().maintenance();
 
     LeaderlessReplica() {
-        var founders =
-                List.of(1L, 2L, 3L).stream()
-                        .map(
-                                id ->
-                                        new MemberRecords.RaftMember(
-                                                new MemberId(id), List.of("http://h:" + id), false))
-                        .toList();
+        var founders = List.of(1L, 2L, 3L).stream()
+                .map(id -> new MemberRecords.RaftMember(new MemberId(id), List.of("http://h:" + id), false))
+                .toList();
         state.setMembers(founders);
         state.countMembershipChange(founders.size());
         state.publish(founders.size());
@@ -64,14 +60,12 @@ final class LeaderlessReplica implements Replica {
 
     @Override
     public CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term) {
-        return CompletableFuture.completedFuture(
-                new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
+        return CompletableFuture.completedFuture(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
     }
 
     @Override
     public CompletableFuture<Outcome.ReadIndex> readIndex() {
-        return CompletableFuture.completedFuture(
-                new Outcome.ReadIndex(Optional.of(RaftRefusal.NO_LEADER), false));
+        return CompletableFuture.completedFuture(new Outcome.ReadIndex(Optional.of(RaftRefusal.NO_LEADER), false));
     }
 
     @Override
@@ -94,8 +88,7 @@ final class LeaderlessReplica implements Replica {
 
     @Override
     public RaftStatus status() {
-        return new RaftStatus(
-                SELF, RaftRole.FOLLOWER, MemberId.NONE, 1, 3, 3, 3, Membership.EMPTY, Map.of());
+        return new RaftStatus(SELF, RaftRole.FOLLOWER, MemberId.NONE, 1, 3, 3, 3, Membership.EMPTY, Map.of());
     }
 
     @Override

@@ -29,16 +29,14 @@ class V2ApiTest {
     @Test
     void withoutALeaderWritesAndQuorumReadsFailWithCode300() throws Exception {
         port.replica().loseLeader();
-        var expected =
-                "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
-                        + "\"cause\":\"etcdserver: no leader\",\"index\":0}\n";
-        for (var reply :
-                new RawHttp.Reply[] {
-                    send("PUT", "/v2/keys/a", "value=1"),
-                    send("POST", "/v2/keys/a", "value=1"),
-                    send("DELETE", "/v2/keys/a", ""),
-                    send("GET", "/v2/keys/a?quorum=true", "")
-                }) {
+        var expected = "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
+                + "\"cause\":\"etcdserver: no leader\",\"index\":0}\n";
+        for (var reply : new RawHttp.Reply[] {
+            send("PUT", "/v2/keys/a", "value=1"),
+            send("POST", "/v2/keys/a", "value=1"),
+            send("DELETE", "/v2/keys/a", ""),
+            send("GET", "/v2/keys/a?quorum=true", "")
+        }) {
             assertThat(reply.status()).isEqualTo(500);
             assertThat(reply.body()).isEqualTo(expected);
             assertThat(reply.headers()).containsEntry("x-etcd-index", "0");
@@ -66,8 +64,7 @@ class V2ApiTest {
                 var request = new RawHttp.Request("GET", target, List.of(), "");
                 var reply = newborn.http().send(request);
                 assertThat(reply.status()).isEqualTo(503);
-                assertThat(reply.body())
-                        .contains("\"errorCode\":301", "this member has not seen a leader yet");
+                assertThat(reply.body()).contains("\"errorCode\":301", "this member has not seen a leader yet");
             }
         }
     }
@@ -97,26 +94,20 @@ class V2ApiTest {
         var added = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.6.0.9:1\"]}");
         assertThat(added.status()).isEqualTo(201);
         assertThat(added.body())
-                .matches(
-                        "\\{\"id\":\"[0-9a-f]+\",\"name\":\"\",\"peerURLs\":\\["
-                                + "\"http://127.6.0.9:1\"],\"clientURLs\":\\[]}\n");
+                .matches("\\{\"id\":\"[0-9a-f]+\",\"name\":\"\",\"peerURLs\":\\["
+                        + "\"http://127.6.0.9:1\"],\"clientURLs\":\\[]}\n");
         var id = added.body().replaceAll(".*\"id\":\"([0-9a-f]+)\".*\n", "$1");
         var gone = send("DELETE", "/v2/members/" + id, "");
         assertThat(gone.status()).isEqualTo(204);
         assertThat(gone.body()).isEmpty();
         var again = send("DELETE", "/v2/members/" + id, "");
         assertThat(again.status()).isEqualTo(410);
-        assertThat(again.body())
-                .isEqualTo("{\"message\":\"Member permanently removed: " + id + "\"}");
+        assertThat(again.body()).isEqualTo("{\"message\":\"Member permanently removed: " + id + "\"}");
     }
 
     @Test
     void aValueBeyondTheLimitIsRefused() throws Exception {
-        var fits =
-                send(
-                        "PUT",
-                        "/v2/keys/a?noValueOnSuccess=true",
-                        "value=" + "a".repeat((3 << 19) - 100));
+        var fits = send("PUT", "/v2/keys/a?noValueOnSuccess=true", "value=" + "a".repeat((3 << 19) - 100));
         assertThat(fits.status()).isEqualTo(201);
         var tooBig = send("PUT", "/v2/keys/a", "value=" + "ä".repeat(3 << 18) + "a");
         assertThat(tooBig.status()).isEqualTo(400);
@@ -146,20 +137,18 @@ class V2ApiTest {
         send("GET", "/v2/keys/a", "");
         send("GET", "/v2/keys/none", "");
         assertThat(send("GET", "/v2/stats/store", "").body())
-                .isEqualTo(
-                        "{\"getsSuccess\":1,\"getsFail\":1,\"setsSuccess\":1,\"setsFail\":0,"
-                                + "\"deleteSuccess\":0,\"deleteFail\":0,\"updateSuccess\":0,"
-                                + "\"updateFail\":0,\"createSuccess\":0,\"createFail\":1,"
-                                + "\"compareAndSwapSuccess\":0,\"compareAndSwapFail\":0,"
-                                + "\"compareAndDeleteSuccess\":0,\"compareAndDeleteFail\":0,"
-                                + "\"expireCount\":0,\"watchers\":0}");
+                .isEqualTo("{\"getsSuccess\":1,\"getsFail\":1,\"setsSuccess\":1,\"setsFail\":0,"
+                        + "\"deleteSuccess\":0,\"deleteFail\":0,\"updateSuccess\":0,"
+                        + "\"updateFail\":0,\"createSuccess\":0,\"createFail\":1,"
+                        + "\"compareAndSwapSuccess\":0,\"compareAndSwapFail\":0,"
+                        + "\"compareAndDeleteSuccess\":0,\"compareAndDeleteFail\":0,"
+                        + "\"expireCount\":0,\"watchers\":0}");
     }
 
     @Test
     void everyResponseHasCorsHeaders() throws Exception {
         for (var method : new String[] {"GET", "PUT", "PATCH", "OPTIONS"}) {
-            assertThat(send(method, "/v2/keys/a", "").headers())
-                    .containsEntry("access-control-allow-origin", "*");
+            assertThat(send(method, "/v2/keys/a", "").headers()).containsEntry("access-control-allow-origin", "*");
         }
     }
 

@@ -41,7 +41,8 @@ class V2LimitsTest {
             port.replica().execute(new Command.V2(set)).join();
             var listed = send(port, "GET", "/v2/keys/?recursive=true&sorted=true");
             assertThat(listed.body()).contains("\"key\":\"" + path + "\",\"value\":\"deep\"");
-            assertThat(send(port, "DELETE", "/v2/keys/d?recursive=true").status()).isEqualTo(200);
+            assertThat(send(port, "DELETE", "/v2/keys/d?recursive=true").status())
+                    .isEqualTo(200);
             assertThat(send(port, "GET", "/v2/keys" + path).status()).isEqualTo(404);
         }
     }
@@ -55,8 +56,7 @@ class V2LimitsTest {
         }
     }
 
-    private static RawHttp.Reply send(V2Port<FakeReplica> port, String method, String target)
-            throws Exception {
+    private static RawHttp.Reply send(V2Port<FakeReplica> port, String method, String target) throws Exception {
         return port.http().send(new RawHttp.Request(method, target, List.of(), ""));
     }
 }

@@ -40,9 +40,8 @@ class V2LongPollTest {
             put("/b", "0");
             put("/a", "1");
             assertThat(client.chunk())
-                    .isEqualTo(
-                            "{\"action\":\"set\",\"node\":{\"key\":\"/a\",\"value\":\"1\","
-                                    + "\"modifiedIndex\":5,\"createdIndex\":5}}\n");
+                    .isEqualTo("{\"action\":\"set\",\"node\":{\"key\":\"/a\",\"value\":\"1\","
+                            + "\"modifiedIndex\":5,\"createdIndex\":5}}\n");
             assertThat(client.chunk()).isEmpty();
         }
     }
@@ -64,8 +63,7 @@ class V2LongPollTest {
         try (var client = wait("/a", "")) {
             client.head();
             client.sendAnother("/v2/keys/");
-            assertThat(client.receivesNothing(1_500))
-                    .isTrue(); // The socket has been polled in the meantime.
+            assertThat(client.receivesNothing(1_500)).isTrue(); // The socket has been polled in the meantime.
             put("/a", "1");
             client.chunk();
             client.chunk();
@@ -108,10 +106,9 @@ class V2LongPollTest {
         }
         var reply = send("GET", "/v2/keys/a?wait=true&waitIndex=104", "");
         assertThat(reply.body())
-                .isEqualTo(
-                        "{\"errorCode\":401,\"message\":\"The event in requested index is outdated"
-                                + " and cleared\",\"cause\":\"the requested history has been"
-                                + " cleared [105/104]\",\"index\":1104}\n");
+                .isEqualTo("{\"errorCode\":401,\"message\":\"The event in requested index is outdated"
+                        + " and cleared\",\"cause\":\"the requested history has been"
+                        + " cleared [105/104]\",\"index\":1104}\n");
         try (var client = wait("/a", "&waitIndex=105")) {
             client.head();
             assertThat(client.chunk()).contains("\"modifiedIndex\":105,");
@@ -165,8 +162,7 @@ class V2LongPollTest {
     @Test
     void aQuorumReadNeverWaits() throws Exception {
         put("/a", "1");
-        assertThat(send("GET", "/v2/keys/a?wait=true&quorum=true", "").body())
-                .startsWith("{\"action\":\"get\"");
+        assertThat(send("GET", "/v2/keys/a?wait=true&quorum=true", "").body()).startsWith("{\"action\":\"get\"");
     }
 
     @Test
@@ -219,7 +215,8 @@ class V2LongPollTest {
     private int watchers() {
         try {
             var stats = send("GET", "/v2/stats/store", "").body();
-            return Integer.parseInt(stats.replaceAll(".*\"watchers\":(\\d+).*", "$1").strip());
+            return Integer.parseInt(
+                    stats.replaceAll(".*\"watchers\":(\\d+).*", "$1").strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

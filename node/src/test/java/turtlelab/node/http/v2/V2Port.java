@@ -28,40 +28,28 @@ final class V2Port<R extends Replica> implements AutoCloseable {
 
     V2Port(R replica) throws Exception {
         this.replica = replica;
-        var dependencies =
-                new ReplicatedMembers.Dependencies(
-                        _ -> Optional.empty(),
-                        (_, _) ->
-                                CompletableFuture.completedFuture(
-                                        new PromotionForwarder.Reply(false, Optional.empty())),
-                        TimeSource.SYSTEM);
+        var dependencies = new ReplicatedMembers.Dependencies(
+                _ -> Optional.empty(),
+                (_, _) -> CompletableFuture.completedFuture(new PromotionForwarder.Reply(false, Optional.empty())),
+                TimeSource.SYSTEM);
         var members = new ReplicatedMembers(replica, dependencies, true, 1);
-        watchHub =
-                WatchHub.start(
-                        replica, TimeSource.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());
-        v2 =
-                new V2Api(
-                        replica,
-                        members,
-                        new V2Api.Dependencies(
-                                TimeSource.SYSTEM,
-                                new PasswordHasher(new SecureRandom(), 4),
-                                new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
-        port =
-                ClientPort.open(
-                        new ClientPort.Settings(
-                                List.of(new InetSocketAddress("127.6.0.12", 0)),
-                                RequestLimits.STANDARD,
-                                "test",
-                                Duration.ofSeconds(1)),
-                        new ClientServices(
-                                replica,
-                                members,
-                                StandaloneLessor.of(replica),
-                                watchHub,
-                                new ThrowingHandler()),
-                        v2,
-                        TimeSource.SYSTEM);
+        watchHub = WatchHub.start(replica, TimeSource.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());
+        v2 = new V2Api(
+                replica,
+                members,
+                new V2Api.Dependencies(
+                        TimeSource.SYSTEM,
+                        new PasswordHasher(new SecureRandom(), 4),
+                        new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
+        port = ClientPort.open(
+                new ClientPort.Settings(
+                        List.of(new InetSocketAddress("127.6.0.12", 0)),
+                        RequestLimits.STANDARD,
+                        "test",
+                        Duration.ofSeconds(1)),
+                new ClientServices(replica, members, StandaloneLessor.of(replica), watchHub, new ThrowingHandler()),
+                v2,
+                TimeSource.SYSTEM);
     }
 
     R replica() {

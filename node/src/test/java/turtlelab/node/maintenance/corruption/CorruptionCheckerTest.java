@@ -33,16 +33,13 @@ class CorruptionCheckerTest {
     private final ManualNodeTime time = new ManualNodeTime();
     private final Map<MemberId, UnaryOperator<StateHashes>> others = new HashMap<>();
     private int questions;
-    private final StateHashClient peers =
-            (member, request, _) -> {
-                questions++;
-                var told = others.get(member.id());
-                return told == null
-                        ? CompletableFuture.completedFuture(Optional.empty())
-                        : replica.maintenance()
-                                .stateHashes(request)
-                                .thenApply(own -> own.map(told));
-            };
+    private final StateHashClient peers = (member, request, _) -> {
+        questions++;
+        var told = others.get(member.id());
+        return told == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : replica.maintenance().stateHashes(request).thenApply(own -> own.map(told));
+    };
     private final CorruptionChecker watch = new CorruptionChecker(replica, peers, INTERVAL, time);
 
     @BeforeEach
@@ -113,24 +110,20 @@ class CorruptionCheckerTest {
 
     @Test
     void aDifferenceThatIsSeenOnlyOnceIsIgnored() {
-        others.put(
-                TWO,
-                intact -> {
-                    others.put(TWO, UnaryOperator.identity());
-                    return damaged(intact);
-                });
+        others.put(TWO, intact -> {
+            others.put(TWO, UnaryOperator.identity());
+            return damaged(intact);
+        });
         pollAfterInterval();
         assertThat(replica.state().alarms()).isEmpty();
     }
 
     @Test
     void aDifferenceThatCouldNotBeConfirmedIsLookedAtAgainSoon() {
-        others.put(
-                TWO,
-                intact -> {
-                    others.remove(TWO);
-                    return damaged(intact);
-                });
+        others.put(TWO, intact -> {
+            others.remove(TWO);
+            return damaged(intact);
+        });
         pollAfterInterval();
         assertThat(replica.state().alarms()).isEmpty();
 
@@ -169,14 +162,12 @@ class CorruptionCheckerTest {
 
     @Test
     void anAlarmThatTheClusterDidNotTakeIsRaisedAgainSoon() {
-        others.put(
-                TWO,
-                intact -> {
-                    if (questions == 4) { // The last response of the second round.
-                        replica.refuse(RaftRefusal.NO_LEADER);
-                    }
-                    return damaged(intact);
-                });
+        others.put(TWO, intact -> {
+            if (questions == 4) { // The last response of the second round.
+                replica.refuse(RaftRefusal.NO_LEADER);
+            }
+            return damaged(intact);
+        });
         pollAfterInterval();
         assertThat(replica.state().alarms()).isEmpty();
 

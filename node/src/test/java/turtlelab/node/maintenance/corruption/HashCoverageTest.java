@@ -13,9 +13,7 @@ class HashCoverageTest {
     private final HashCoverage coverage = new HashCoverage();
 
     private void read(long next, MemberId... unresponsive) {
-        coverage.compared(
-                new StateHashes(0, List.of(new RevisionSpan.Hash(0, next, -1))),
-                Set.of(unresponsive));
+        coverage.compared(new StateHashes(0, List.of(new RevisionSpan.Hash(0, next, -1))), Set.of(unresponsive));
     }
 
     @Test
@@ -47,7 +45,6 @@ class HashCoverageTest {
                         RevisionSpan.since(revision - 50_000, HashCoverage.WORK_LIMIT));
         read(77);
         assertThat(coverage.isComplete()).isFalse();
-        assertThat(coverage.spans(revision).getFirst())
-                .isEqualTo(new RevisionSpan(77, HashCoverage.WORK_LIMIT));
+        assertThat(coverage.spans(revision).getFirst()).isEqualTo(new RevisionSpan(77, HashCoverage.WORK_LIMIT));
     }
 }

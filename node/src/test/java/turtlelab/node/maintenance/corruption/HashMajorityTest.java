@@ -30,8 +30,7 @@ class HashMajorityTest {
     private static final StateHashes OTHER_CHECKPOINT = hashes(2, 1, COMPACTED);
     private static final StateHashes OTHER_VERSIONS = hashes(1, 2, COMPACTED);
 
-    private static Set<MemberId> corrupt(
-            Set<MemberId> voters, Map<MemberId, StateHashes> reported) {
+    private static Set<MemberId> corrupt(Set<MemberId> voters, Map<MemberId, StateHashes> reported) {
         return new HashMajority(voters, reported).corrupt();
     }
 
@@ -62,33 +61,18 @@ class HashMajorityTest {
 
     @Test
     void withoutAMajorityNobodyIsTrusted() {
-        assertThat(
-                        corrupt(
-                                FOUR,
-                                Map.of(A, GOOD, B, GOOD, C, OTHER_CHECKPOINT, D, OTHER_CHECKPOINT)))
+        assertThat(corrupt(FOUR, Map.of(A, GOOD, B, GOOD, C, OTHER_CHECKPOINT, D, OTHER_CHECKPOINT)))
                 .containsExactly(MemberId.NONE);
-        assertThat(corrupt(THREE, Map.of(A, GOOD, B, OTHER_CHECKPOINT)))
-                .containsExactly(MemberId.NONE);
-        assertThat(corrupt(FIVE, Map.of(A, GOOD, B, GOOD, C, OTHER_CHECKPOINT)))
-                .containsExactly(MemberId.NONE);
+        assertThat(corrupt(THREE, Map.of(A, GOOD, B, OTHER_CHECKPOINT))).containsExactly(MemberId.NONE);
+        assertThat(corrupt(FIVE, Map.of(A, GOOD, B, GOOD, C, OTHER_CHECKPOINT))).containsExactly(MemberId.NONE);
     }
 
     @Test
     void aLearnerIsCheckedButDoesNotVote() {
         assertThat(corrupt(THREE, Map.of(A, GOOD, B, GOOD, C, GOOD, D, OTHER_CHECKPOINT)))
                 .containsExactly(D);
-        assertThat(
-                        corrupt(
-                                Set.of(A, B),
-                                Map.of(
-                                        A,
-                                        GOOD,
-                                        B,
-                                        OTHER_CHECKPOINT,
-                                        C,
-                                        OTHER_CHECKPOINT,
-                                        D,
-                                        OTHER_CHECKPOINT)))
+        assertThat(corrupt(
+                        Set.of(A, B), Map.of(A, GOOD, B, OTHER_CHECKPOINT, C, OTHER_CHECKPOINT, D, OTHER_CHECKPOINT)))
                 .containsExactly(MemberId.NONE);
     }
 

@@ -50,9 +50,7 @@ class CommandCodecTest {
         var puts = 0;
         for (int i = 0; i < 3000; i++) {
             var command = command(random);
-            var isPut =
-                    command instanceof Command.Write(var operation)
-                            && operation instanceof Operation.Put;
+            var isPut = command instanceof Command.Write(var operation) && operation instanceof Operation.Put;
             assertThat(CommandCodec.isPut(CommandCodec.encode(ID, command))).isEqualTo(isPut);
             puts += isPut ? 1 : 0;
         }
@@ -70,8 +68,7 @@ class CommandCodecTest {
             for (int hit = random.nextInt(3); hit >= 0; hit--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            malformed +=
-                    isMalformed(Arrays.copyOf(bytes, random.nextInt(bytes.length + 3))) ? 1 : 0;
+            malformed += isMalformed(Arrays.copyOf(bytes, random.nextInt(bytes.length + 3))) ? 1 : 0;
         }
         assertThat(malformed).isGreaterThan(10_000);
     }
@@ -109,8 +106,7 @@ class CommandCodecTest {
         var deeper = new Operation.Txn(List.of(), List.of(operation), List.of());
         assertThat(OperationValidator.rejection(deeper, 1000)).isPresent();
         var bytes = CommandCodec.encode(ID, new Command.Write(deeper));
-        assertThatThrownBy(() -> CommandCodec.decode(bytes))
-                .isInstanceOf(MalformedCommandException.class);
+        assertThatThrownBy(() -> CommandCodec.decode(bytes)).isInstanceOf(MalformedCommandException.class);
     }
 
     @Test
@@ -128,8 +124,7 @@ class CommandCodecTest {
             members.put(peer.id(), peer);
         }
         var membership = new Membership(members, Set.of(new MemberId(9), new MemberId(-9)));
-        assertThat(MembershipCodec.decode(MembershipCodec.encode(membership)))
-                .isEqualTo(membership);
+        assertThat(MembershipCodec.decode(MembershipCodec.encode(membership))).isEqualTo(membership);
         assertThat(MembershipCodec.decode(Bytes.EMPTY)).isEqualTo(Membership.EMPTY);
     }
 
@@ -148,12 +143,9 @@ class CommandCodecTest {
             case 4 -> new Command.GrantLease(random.nextLong(), random.nextLong());
             case 5 -> new Command.RevokeLease(random.nextLong());
             case 6 ->
-                    new Command.ExpireLeases(
-                            random.longs(random.nextInt(4)).boxed().toList(), random.nextLong());
+                new Command.ExpireLeases(random.longs(random.nextInt(4)).boxed().toList(), random.nextLong());
             case 1 -> new Command.SetClusterVersion("3." + random.nextInt());
-            case 2 ->
-                    new Command.PublishMember(
-                            new MemberId(random.nextLong()), text(random), List.of(text(random)));
+            case 2 -> new Command.PublishMember(new MemberId(random.nextLong()), text(random), List.of(text(random)));
             case 3 -> new Command.V2(v2(random));
             case 7 -> new Command.RaiseAlarm(alarm(random));
             case 8 -> new Command.DisarmAlarm(alarm(random));
@@ -165,21 +157,14 @@ class CommandCodecTest {
 
     private static RaisedAlarm alarm(Random random) {
         var kinds = Alarm.values();
-        return new RaisedAlarm(
-                new MemberId(random.nextLong()), kinds[random.nextInt(kinds.length)]);
+        return new RaisedAlarm(new MemberId(random.nextLong()), kinds[random.nextInt(kinds.length)]);
     }
 
     private static V2Command v2(Random random) {
         var path = "/" + text(random);
         var content =
-                new V2Command.Content(
-                        text(random),
-                        random.nextBoolean(),
-                        random.nextLong(),
-                        random.nextBoolean());
-        var condition =
-                new V2Command.Condition(
-                        random.nextBoolean() ? text(random) : null, random.nextInt(5));
+                new V2Command.Content(text(random), random.nextBoolean(), random.nextLong(), random.nextBoolean());
+        var condition = new V2Command.Condition(random.nextBoolean() ? text(random) : null, random.nextInt(5));
         return switch (random.nextInt(8)) {
             case 0 -> new V2Command.Set(path, content);
             case 1 -> new V2Command.Create(path, content);
@@ -198,17 +183,14 @@ class CommandCodecTest {
         return switch (random.nextInt(9)) {
             case 0 -> new V2AuthCommand.CreateUser(name, hash, texts(random));
             case 1 -> new V2AuthCommand.PutUser(name, hash);
-            case 2 ->
-                    new V2AuthCommand.ChangeUser(
-                            name, hash, List.of(text(random)), List.of(text(random)));
+            case 2 -> new V2AuthCommand.ChangeUser(name, hash, List.of(text(random)), List.of(text(random)));
             case 3 -> new V2AuthCommand.DeleteUser(name);
             case 4 ->
-                    new V2AuthCommand.CreateRole(
-                            new V2Role(
-                                    name,
-                                    new V2Permissions(texts(random), texts(random)),
-                                    permissions(random),
-                                    permissions(random)));
+                new V2AuthCommand.CreateRole(new V2Role(
+                        name,
+                        new V2Permissions(texts(random), texts(random)),
+                        permissions(random),
+                        permissions(random)));
             case 5 -> new V2AuthCommand.ChangeRole(name, permissions(random), permissions(random));
             case 6 -> new V2AuthCommand.DeleteRole(name);
             case 7 -> new V2AuthCommand.Enable();
@@ -231,18 +213,16 @@ class CommandCodecTest {
     private static Operation operation(Random random, int depth) {
         return switch (random.nextInt(depth == 0 ? 3 : 5)) {
             case 0 ->
-                    new Operation.Put(
-                            bytes(random),
-                            bytes(random),
-                            random.nextLong(),
-                            random.nextBoolean(),
-                            random.nextBoolean(),
-                            random.nextBoolean());
+                new Operation.Put(
+                        bytes(random),
+                        bytes(random),
+                        random.nextLong(),
+                        random.nextBoolean(),
+                        random.nextBoolean(),
+                        random.nextBoolean());
             case 1 -> new Operation.Delete(range(random), random.nextBoolean());
             case 2 -> new Operation.Range(range(random), options(random));
-            default ->
-                    new Operation.Txn(
-                            compares(random), branch(random, depth - 1), branch(random, depth - 1));
+            default -> new Operation.Txn(compares(random), branch(random, depth - 1), branch(random, depth - 1));
         };
     }
 
@@ -255,14 +235,13 @@ class CommandCodecTest {
     }
 
     private static List<Compare> compares(Random random) {
-        var operand =
-                switch (random.nextInt(5)) {
-                    case 0 -> new Compare.Operand.Version(random.nextLong());
-                    case 1 -> new Compare.Operand.CreateRevision(random.nextLong());
-                    case 2 -> new Compare.Operand.ModRevision(random.nextLong());
-                    case 3 -> new Compare.Operand.Value(bytes(random));
-                    default -> new Compare.Operand.Lease(random.nextLong());
-                };
+        var operand = switch (random.nextInt(5)) {
+            case 0 -> new Compare.Operand.Version(random.nextLong());
+            case 1 -> new Compare.Operand.CreateRevision(random.nextLong());
+            case 2 -> new Compare.Operand.ModRevision(random.nextLong());
+            case 3 -> new Compare.Operand.Value(bytes(random));
+            default -> new Compare.Operand.Lease(random.nextLong());
+        };
         var relations = Compare.Relation.values();
         var relation = relations[random.nextInt(relations.length)];
         return List.of(new Compare(range(random), relation, operand));

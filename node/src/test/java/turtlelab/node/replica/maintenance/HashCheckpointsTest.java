@@ -56,10 +56,9 @@ class HashCheckpointsTest {
 
     @Test
     void requestsForFutureCheckpointsAreBounded() {
-        assertThat(
-                        LongStream.range(0, 100)
-                                .filter(index -> !checkpoints.at(index).isDone())
-                                .count())
+        assertThat(LongStream.range(0, 100)
+                        .filter(index -> !checkpoints.at(index).isDone())
+                        .count())
                 .isEqualTo(64);
     }
 }

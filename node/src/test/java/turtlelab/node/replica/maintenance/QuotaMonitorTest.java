@@ -29,20 +29,15 @@ class QuotaMonitorTest {
     private final Storage storage = Storage.inMemory();
     private final ReplicatedState state = ReplicatedState.open(storage);
     private final List<Command> raised = new ArrayList<>();
-    private final QuotaMonitor guard =
-            new QuotaMonitor(
-                    SELF,
-                    new QuotaMonitor.Limits(-1, new KeyMemory(100_000, 0)),
-                    new FakeReplica(),
-                    this::raise);
+    private final QuotaMonitor guard = new QuotaMonitor(
+            SELF, new QuotaMonitor.Limits(-1, new KeyMemory(100_000, 0)), new FakeReplica(), this::raise);
 
     @Test
     void whenKeysTakeTooMuchMemoryNoMoreAreTakenUntilACompactionForgetsSome() {
         var keys = fill();
         assertThat(keys).isBetween(200, 1000);
         assertThat(raised).as("once").containsExactly(new Command.RaiseAlarm(ALARM));
-        assertThat(guard.rejection(put("more")).orElseThrow())
-                .isCompletedWithValue(Rejection.NO_SPACE);
+        assertThat(guard.rejection(put("more")).orElseThrow()).isCompletedWithValue(Rejection.NO_SPACE);
 
         for (int i = 0; i < keys; i++) {
             apply(new Command.Write(new Operation.Delete(single("k" + i), false)));
@@ -61,8 +56,7 @@ class QuotaMonitorTest {
         freeSpace();
         assertThat(guard.rejection(put("a"))).as("makes a revision").isEmpty();
         apply(put("a"));
-        assertThat(guard.rejection(put("b")).orElseThrow())
-                .isCompletedWithValue(Rejection.NO_SPACE);
+        assertThat(guard.rejection(put("b")).orElseThrow()).isCompletedWithValue(Rejection.NO_SPACE);
         freeSpace();
         assertThat(fill()).isBetween(keys - 2, keys);
     }
@@ -70,7 +64,8 @@ class QuotaMonitorTest {
     @Test
     void aFullMemberAcceptsCommandsThatFreeSpace() {
         fill();
-        assertThat(guard.rejection(new Command.Write(new Operation.Delete(ALL, false)))).isEmpty();
+        assertThat(guard.rejection(new Command.Write(new Operation.Delete(ALL, false))))
+                .isEmpty();
         assertThat(guard.rejection(new Command.Compact(5))).isEmpty();
         assertThat(guard.rejection(new Command.RevokeLease(5))).isEmpty();
         assertThat(guard.rejection(new Command.DisarmAlarm(ALARM))).isEmpty();
@@ -182,15 +177,8 @@ class QuotaMonitorTest {
     @Test
     void leasesAndTheirKeysTakeMemory() {
         apply(new Command.GrantLease(7, 60));
-        apply(
-                new Command.Write(
-                        new Operation.Put(
-                                Bytes.utf8("k".repeat(60_000)),
-                                Bytes.EMPTY,
-                                7,
-                                false,
-                                false,
-                                false)));
+        apply(new Command.Write(
+                new Operation.Put(Bytes.utf8("k".repeat(60_000)), Bytes.EMPTY, 7, false, false, false)));
         assertThat(guard.rejection(put("more"))).isPresent();
         apply(new Command.RevokeLease(7));
         assertThat(state.memory().leaseBytes()).isZero();

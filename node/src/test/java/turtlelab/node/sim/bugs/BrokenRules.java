@@ -20,185 +20,166 @@ final class BrokenRules {
     private BrokenRules() {}
 
     static NodeBugs acknowledgesBeforeSync() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean needsPersist(RaftMessage message, boolean termOnDisk) {
-                        return super.needsPersist(message, termOnDisk)
-                                && !(termOnDisk && message instanceof RaftMessage.AppendAccepted);
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean needsPersist(RaftMessage message, boolean termOnDisk) {
+                return super.needsPersist(message, termOnDisk)
+                        && !(termOnDisk && message instanceof RaftMessage.AppendAccepted);
+            }
+        });
     }
 
     static NodeBugs leaderCountsItselfBeforeSync() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public long ownMatch(long persisted, long last) {
-                        return last;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public long ownMatch(long persisted, long last) {
+                return last;
+            }
+        });
     }
 
     static NodeBugs forgetsVote() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public HardState toPersist(HardState state) {
-                        return new HardState(state.term(), MemberId.NONE, state.commit());
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public HardState toPersist(HardState state) {
+                return new HardState(state.term(), MemberId.NONE, state.commit());
+            }
+        });
     }
 
     static NodeBugs commitsOldTermByCounting() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean mayCommit(long entryTerm, long currentTerm) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean mayCommit(long entryTerm, long currentTerm) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs readsWithoutRound() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean readConfirmed(boolean quorumAnswered) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean readConfirmed(boolean quorumAnswered) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs readsBeforeOwnEntry() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean mayRead(long commitTerm, long currentTerm) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean mayRead(long commitTerm, long currentTerm) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs ignoresPrevious() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean previousMatches(LogWindow log, LogPosition previous) {
-                        return previous.index() <= log.lastIndex();
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean previousMatches(LogWindow log, LogPosition previous) {
+                return previous.index() <= log.lastIndex();
+            }
+        });
     }
 
     static NodeBugs keepsConflictingSuffix() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public long firstNew(LogWindow log, AppendEntries append) {
-                        return append.lastIndex() > log.lastIndex() ? log.lastIndex() + 1 : 0;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public long firstNew(LogWindow log, AppendEntries append) {
+                return append.lastIndex() > log.lastIndex() ? log.lastIndex() + 1 : 0;
+            }
+        });
     }
 
     static NodeBugs cutsCommittedSuffix() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public long firstNew(LogWindow log, AppendEntries append) {
-                        return append.entries().isEmpty() ? 0 : append.entries().getFirst().index();
-                    }
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public long firstNew(LogWindow log, AppendEntries append) {
+                return append.entries().isEmpty()
+                        ? 0
+                        : append.entries().getFirst().index();
+            }
 
-                    @Override
-                    public void checkNotCommitted(long index, long commit) {}
-                });
+            @Override
+            public void checkNotCommitted(long index, long commit) {}
+        });
     }
 
     static NodeBugs twoChangesAtOnce() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean mayChange(long pendingChange, long applied) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean mayChange(long pendingChange, long applied) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs changeInForceEarly() {
-        return NodeBugs.NONE.raftOn(
-                1,
-                new RaftRules() {
-                    @Override
-                    public Membership onAppend(Membership inForce, RaftEntry change) {
-                        try {
-                            var proposal = ChangeCodec.decode(change.data()).change();
-                            return inForce.refusal(proposal).isEmpty()
-                                    ? inForce.after(proposal)
-                                    : inForce;
-                        } catch (MalformedMessageException e) {
-                            throw new IllegalStateException(e);
-                        }
-                    }
-                });
+        return NodeBugs.NONE.raftOn(1, new RaftRules() {
+            @Override
+            public Membership onAppend(Membership inForce, RaftEntry change) {
+                try {
+                    var proposal = ChangeCodec.decode(change.data()).change();
+                    return inForce.refusal(proposal).isEmpty() ? inForce.after(proposal) : inForce;
+                } catch (MalformedMessageException e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        });
     }
 
     static NodeBugs snapshotWithoutMembership() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public Membership membershipOf(RaftSnapshotMeta mark, Membership before) {
-                        return before;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public Membership membershipOf(RaftSnapshotMeta mark, Membership before) {
+                return before;
+            }
+        });
     }
 
     static NodeBugs heartbeatCommitsPastMatch() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public long heartbeatCommit(long commit, long match) {
-                        return commit;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public long heartbeatCommit(long commit, long match) {
+                return commit;
+            }
+        });
     }
 
     static NodeBugs noStickiness() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean sticksToLeader(
-                            boolean leaderKnown, int ticksSinceHeard, int electionTicks) {
-                        return false;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean sticksToLeader(boolean leaderKnown, int ticksSinceHeard, int electionTicks) {
+                return false;
+            }
+        });
     }
 
     static NodeBugs withoutCheckQuorum() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean mayStayLeader(boolean quorumActive) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean mayStayLeader(boolean quorumActive) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs learnerCounts() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public boolean countsInQuorum(Peer peer) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public boolean countsInQuorum(Peer peer) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs transferInSameTerm() {
-        return NodeBugs.NONE.raft(
-                new RaftRules() {
-                    @Override
-                    public long campaignTerm(long currentTerm, boolean transfer) {
-                        return transfer ? currentTerm : currentTerm + 1;
-                    }
-                });
+        return NodeBugs.NONE.raft(new RaftRules() {
+            @Override
+            public long campaignTerm(long currentTerm, boolean transfer) {
+                return transfer ? currentTerm : currentTerm + 1;
+            }
+        });
     }
 }

@@ -20,76 +20,65 @@ final class BrokenState {
 
     /** The index is durable one entry late: the last one is applied once more. */
     static NodeBugs appliesTwice() {
-        return NodeBugs.NONE.stateDisk(
-                image ->
-                        new StateDisk(image) {
-                            @Override
-                            public RegisterSnapshot found() {
-                                var whole = super.found();
-                                var index = whole.position().index();
-                                return index == 0
-                                        ? whole
-                                        : whole.at(
-                                                new LogPosition(
-                                                        index - 1, whole.position().term()));
-                            }
-                        });
+        return NodeBugs.NONE.stateDisk(image -> new StateDisk(image) {
+            @Override
+            public RegisterSnapshot found() {
+                var whole = super.found();
+                var index = whole.position().index();
+                return index == 0
+                        ? whole
+                        : whole.at(new LogPosition(index - 1, whole.position().term()));
+            }
+        });
     }
 
     /** Each commit writes the new index with the data of the commit before. */
     static NodeBugs indexAheadOfData() {
-        return NodeBugs.NONE.stateDisk(
-                image ->
-                        new TwoCommits(image) {
-                            @Override
-                            RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now) {
-                                return before.at(now.position()).with(now.membership());
-                            }
-                        });
+        return NodeBugs.NONE.stateDisk(image -> new TwoCommits(image) {
+            @Override
+            RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now) {
+                return before.at(now.position()).with(now.membership());
+            }
+        });
     }
 
     /** Each commit writes the new data with the index of the commit before. */
     static NodeBugs dataAheadOfIndex() {
-        return NodeBugs.NONE.stateDisk(
-                image ->
-                        new TwoCommits(image) {
-                            @Override
-                            RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now) {
-                                return now.at(before.position()).with(before.membership());
-                            }
-                        });
+        return NodeBugs.NONE.stateDisk(image -> new TwoCommits(image) {
+            @Override
+            RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now) {
+                return now.at(before.position()).with(before.membership());
+            }
+        });
     }
 
     static NodeBugs acceptsTornRecord() {
-        return NodeBugs.NONE.wal(
-                new WalRules() {
-                    @Override
-                    public boolean accepts(boolean checksumRight) {
-                        return true;
-                    }
-                });
+        return NodeBugs.NONE.wal(new WalRules() {
+            @Override
+            public boolean accepts(boolean checksumRight) {
+                return true;
+            }
+        });
     }
 
     static NodeBugs truncatesAtCorruption() {
-        return NodeBugs.NONE.wal(
-                new WalRules() {
-                    @Override
-                    public boolean rejects(String damage) {
-                        return false;
-                    }
-                });
+        return NodeBugs.NONE.wal(new WalRules() {
+            @Override
+            public boolean rejects(String damage) {
+                return false;
+            }
+        });
     }
 
     /** Neither the core nor the apply thread compares a snapshot with what is there. */
     static NodeBugs takesOlderSnapshot() {
         return NodeBugs.NONE
-                .raft(
-                        new RaftRules() {
-                            @Override
-                            public boolean wantsSnapshot(RaftSnapshotMeta mark, long commit) {
-                                return true;
-                            }
-                        })
+                .raft(new RaftRules() {
+                    @Override
+                    public boolean wantsSnapshot(RaftSnapshotMeta mark, long commit) {
+                        return true;
+                    }
+                })
                 .applying(InstallsAnything::new);
     }
 

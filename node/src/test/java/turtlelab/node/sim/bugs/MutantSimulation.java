@@ -32,14 +32,12 @@ class MutantSimulation {
         run(UnaryOperator.identity(), FullMemberStack::new);
     }
 
-    private static void run(
-            UnaryOperator<SimulationPlan> circumstances, LongFunction<NodeStack> nodes) {
+    private static void run(UnaryOperator<SimulationPlan> circumstances, LongFunction<NodeStack> nodes) {
         for (long seed = 1; seed <= MAX_SEEDS; seed++) {
             var random = new SplittableRandom(seed);
             var plan = circumstances.apply(SimulationPlan.of(random));
-            var violation =
-                    SeedRunner.run(plan, nodes.apply(seed), NodeBugs.NONE, random, false)
-                            .violation();
+            var violation = SeedRunner.run(plan, nodes.apply(seed), NodeBugs.NONE, random, false)
+                    .violation();
             if (violation != null) {
                 throw new AssertionError("seed " + seed + ": " + violation.getMessage());
             }

@@ -28,29 +28,17 @@ import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /** Deliberately broken variants of the node, and the invariants that each violates. */
 enum SeededBug {
-    ACKNOWLEDGES_BEFORE_SYNC(
-            BrokenRules.acknowledgesBeforeSync(),
-            COMMITTED_STAYS,
-            LEADER_COMPLETENESS,
-            NODE_STOPPED),
+    ACKNOWLEDGES_BEFORE_SYNC(BrokenRules.acknowledgesBeforeSync(), COMMITTED_STAYS, LEADER_COMPLETENESS, NODE_STOPPED),
     LEADER_COUNTS_ITSELF_BEFORE_SYNC(
-            BrokenRules.leaderCountsItselfBeforeSync(),
-            COMMITTED_STAYS,
-            LEADER_COMPLETENESS,
-            NODE_STOPPED),
+            BrokenRules.leaderCountsItselfBeforeSync(), COMMITTED_STAYS, LEADER_COMPLETENESS, NODE_STOPPED),
     FORGETS_VOTE(BrokenRules.forgetsVote(), VOTE_REMEMBERED, ONE_LEADER),
     COMMITS_OLD_TERM_BY_COUNTING(
-            BrokenRules.commitsOldTermByCounting(),
-            OWN_TERM_COUNTED,
-            LEADER_COMPLETENESS,
-            COMMITTED_STAYS),
+            BrokenRules.commitsOldTermByCounting(), OWN_TERM_COUNTED, LEADER_COMPLETENESS, COMMITTED_STAYS),
     READS_WITHOUT_ROUND(BrokenRules.readsWithoutRound(), LINEARIZABLE),
     READS_BEFORE_OWN_ENTRY(BrokenRules.readsBeforeOwnEntry(), LINEARIZABLE),
     IGNORES_PREVIOUS(BrokenRules.ignoresPrevious(), LOG_MATCHING, COMMITTED_STAYS, NODE_STOPPED),
-    KEEPS_CONFLICTING_SUFFIX(
-            BrokenRules.keepsConflictingSuffix(), LOG_MATCHING, COMMITTED_STAYS, NODE_STOPPED),
-    CUTS_COMMITTED_SUFFIX(
-            BrokenRules.cutsCommittedSuffix(), LEADER_COMPLETENESS, COMMITTED_STAYS, NODE_STOPPED),
+    KEEPS_CONFLICTING_SUFFIX(BrokenRules.keepsConflictingSuffix(), LOG_MATCHING, COMMITTED_STAYS, NODE_STOPPED),
+    CUTS_COMMITTED_SUFFIX(BrokenRules.cutsCommittedSuffix(), LEADER_COMPLETENESS, COMMITTED_STAYS, NODE_STOPPED),
     APPLIES_TWICE_AFTER_CRASH(BrokenState.appliesTwice(), EQUAL_STATE),
     INDEX_AHEAD_OF_DATA(BrokenState.indexAheadOfData(), EQUAL_STATE),
     DATA_AHEAD_OF_INDEX(BrokenState.dataAheadOfIndex(), EQUAL_STATE),
@@ -58,16 +46,9 @@ enum SeededBug {
     CHANGE_IN_FORCE_EARLY_ON_ONE_NODE(BrokenRules.changeInForceEarly(), MEMBERSHIP),
     SNAPSHOT_WITHOUT_MEMBERSHIP(BrokenRules.snapshotWithoutMembership(), MEMBERSHIP),
     TAKES_OLDER_SNAPSHOT(BrokenState.takesOlderSnapshot(), APPLY_IN_ORDER),
-    HEARTBEAT_COMMITS_PAST_MATCH(
-            BrokenRules.heartbeatCommitsPastMatch(), COMMITTED_STAYS, NODE_STOPPED),
-    BELIEVES_TORN_RECORD(
-            BrokenState.acceptsTornRecord(),
-            LOG_MATCHING,
-            LOG_DURABLE,
-            VOTE_REMEMBERED,
-            NODE_STOPPED),
-    CUTS_CORRUPTION_LIKE_A_TORN_TAIL(
-            BrokenState.truncatesAtCorruption(), LOG_DURABLE, VOTE_REMEMBERED),
+    HEARTBEAT_COMMITS_PAST_MATCH(BrokenRules.heartbeatCommitsPastMatch(), COMMITTED_STAYS, NODE_STOPPED),
+    BELIEVES_TORN_RECORD(BrokenState.acceptsTornRecord(), LOG_MATCHING, LOG_DURABLE, VOTE_REMEMBERED, NODE_STOPPED),
+    CUTS_CORRUPTION_LIKE_A_TORN_TAIL(BrokenState.truncatesAtCorruption(), LOG_DURABLE, VOTE_REMEMBERED),
     NO_STICKINESS(BrokenRules.noStickiness(), STABLE_LEADER, LIVENESS),
     LEADER_WITHOUT_CHECK_QUORUM(BrokenRules.withoutCheckQuorum(), LIVENESS),
     LEARNER_COUNTS(BrokenRules.learnerCounts(), VOTERS_ONLY),

@@ -40,14 +40,9 @@ class SeededBugsTest {
     @AfterAll
     static void printTable() {
         System.out.println("| bug | seeds | seconds | invariant |\n| --- | --- | --- | --- |");
-        DETECTIONS.forEach(
-                (bug, detection) ->
-                        System.out.printf(
-                                "| %s | %d | %.1f | %s |%n",
-                                displayName(bug),
-                                detection.seeds,
-                                detection.seconds,
-                                displayName(detection.invariant)));
+        DETECTIONS.forEach((bug, detection) -> System.out.printf(
+                "| %s | %d | %.1f | %s |%n",
+                displayName(bug), detection.seeds, detection.seconds, displayName(detection.invariant)));
     }
 
     private static String displayName(Enum<?> name) {

@@ -34,12 +34,10 @@ public final class CheckedLogStore implements LogStore {
 
     @Override
     public void replay(long from, Consumer<RaftEntry> reader) throws IOException {
-        log.replay(
-                from,
-                entry -> {
-                    logModel.coverage.count(Fact.ENTRIES_READ_AGAIN);
-                    reader.accept(entry);
-                });
+        log.replay(from, entry -> {
+            logModel.coverage.count(Fact.ENTRIES_READ_AGAIN);
+            reader.accept(entry);
+        });
     }
 
     @Override
@@ -100,10 +98,8 @@ public final class CheckedLogStore implements LogStore {
 
         /** Checks a message that the node sends in its own term. */
         public void checkSent(RaftMessage message) {
-            var asksForLater =
-                    message instanceof RaftMessage.PreVoteRequest
-                            || (message instanceof RaftMessage.PreVoteResponse vote
-                                    && vote.granted());
+            var asksForLater = message instanceof RaftMessage.PreVoteRequest
+                    || (message instanceof RaftMessage.PreVoteResponse vote && vote.granted());
             if (!asksForLater && message.term() > synced.term()) {
                 throw new InvariantViolation(
                         Invariant.TERM_DURABLE,
@@ -136,8 +132,7 @@ public final class CheckedLogStore implements LogStore {
 
         private void remember(HardState next) {
             if (next.term() < newest.term() || next.commit() < newest.commit()) {
-                throw new InvariantViolation(
-                        Invariant.VOTE_REMEMBERED, "%s goes from %s to %s", node, newest, next);
+                throw new InvariantViolation(Invariant.VOTE_REMEMBERED, "%s goes from %s to %s", node, newest, next);
             }
             checkVote(newest, next);
             newest = next;
@@ -156,10 +151,9 @@ public final class CheckedLogStore implements LogStore {
                 return newest;
             }
             var before = entries.getFirst().index() - 1;
-            var start =
-                    terms.termAt(before) < 0
-                            ? entries.removeFirst().position()
-                            : new LogPosition(before, terms.termAt(before));
+            var start = terms.termAt(before) < 0
+                    ? entries.removeFirst().position()
+                    : new LogPosition(before, terms.termAt(before));
             entries.addAll(newest.entries());
             return new Recovered(newest.hardState(), start, entries);
         }
@@ -168,11 +162,7 @@ public final class CheckedLogStore implements LogStore {
         private void checkRecovered(Recovered found) {
             if (found.hardState().term() < synced.term()) {
                 throw new InvariantViolation(
-                        Invariant.VOTE_REMEMBERED,
-                        "%s forgot %s for %s",
-                        node,
-                        synced,
-                        found.hardState());
+                        Invariant.VOTE_REMEMBERED, "%s forgot %s for %s", node, synced, found.hardState());
             }
             checkVote(synced, found.hardState());
             var last = found.last().index();
@@ -180,11 +170,7 @@ public final class CheckedLogStore implements LogStore {
                 var at = (int) (i - found.start().index() - 1);
                 if (i > last || found.entries().get(at).term() != terms.termAt(i)) {
                     throw new InvariantViolation(
-                            Invariant.LOG_DURABLE,
-                            "%s forgot the entry at %d; last is %d",
-                            node,
-                            i,
-                            last);
+                            Invariant.LOG_DURABLE, "%s forgot the entry at %d; last is %d", node, i, last);
                 }
             }
             take(found);

@@ -55,8 +55,7 @@ public final class ClusterModel {
     public void elected(MemberId node, long term, TermLog log) {
         var other = leaders.putIfAbsent(term, node);
         if (other != null && !other.equals(node)) {
-            throw new InvariantViolation(
-                    Invariant.ONE_LEADER, "%s and %s in term %d", other, node, term);
+            throw new InvariantViolation(Invariant.ONE_LEADER, "%s and %s in term %d", other, node, term);
         }
         coverage.count(Fact.LEADERS);
         for (long index = lastIndex(); index > log.start(); index--) {
@@ -96,17 +95,14 @@ public final class ClusterModel {
         var digest = SimulationTrace.mix(digest(entry), previousTerm);
         var known = positions.putIfAbsent(entry.position(), digest);
         if (known != null && known != digest) {
-            throw new InvariantViolation(
-                    Invariant.LOG_MATCHING, "%s has another entry at %s", node, entry.position());
+            throw new InvariantViolation(Invariant.LOG_MATCHING, "%s has another entry at %s", node, entry.position());
         }
     }
 
     /** Records an applied entry; a membership change comes with the node's resulting membership. */
-    public void applied(
-            MemberId node, RaftEntry entry, long nodeTerm, @Nullable Change change, long hash) {
+    public void applied(MemberId node, RaftEntry entry, long nodeTerm, @Nullable Change change, long hash) {
         if (entry.index() > lastIndex() + 1) {
-            throw new InvariantViolation(
-                    Invariant.APPLY_IN_ORDER, "%s skips to %d", node, entry.index());
+            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "%s skips to %d", node, entry.index());
         }
         if (entry.index() == lastIndex() + 1) {
             write(entry, nodeTerm, change);
@@ -132,12 +128,13 @@ public final class ClusterModel {
      *
      * @return the initial membership
      */
-    public Membership bootstrapped(
-            MemberId node, List<RaftEntry> entries, Collection<Peer> initialMembers) {
-        var peers = initialMembers.stream().sorted(Comparator.comparing(Peer::id)).toList();
+    public Membership bootstrapped(MemberId node, List<RaftEntry> entries, Collection<Peer> initialMembers) {
+        var peers =
+                initialMembers.stream().sorted(Comparator.comparing(Peer::id)).toList();
         var membership = Membership.EMPTY;
         for (int i = 0; i < entries.size(); i++) {
-            var add = new MembershipChange.AddVoter(peers.get(i).id(), peers.get(i).peerUrls());
+            var add = new MembershipChange.AddVoter(
+                    peers.get(i).id(), peers.get(i).peerUrls());
             membership = membership.after(add);
             var entry = entries.get(i);
             var change = new Change(add, Optional.empty(), membership);
@@ -148,8 +145,7 @@ public final class ClusterModel {
 
     public void checkState(MemberId node, long index, long hash) {
         if (index > lastIndex() || slot(index).hash() != hash) {
-            throw new InvariantViolation(
-                    Invariant.EQUAL_STATE, "%s differs at index %d", node, index);
+            throw new InvariantViolation(Invariant.EQUAL_STATE, "%s differs at index %d", node, index);
         }
     }
 
@@ -166,8 +162,7 @@ public final class ClusterModel {
     }
 
     public static long hash(long before, RaftEntry entry) {
-        return SimulationTrace.mix(
-                SimulationTrace.mix(before, entry.index()), digest(entry) ^ entry.term());
+        return SimulationTrace.mix(SimulationTrace.mix(before, entry.index()), digest(entry) ^ entry.term());
     }
 
     private void write(RaftEntry entry, long nodeTerm, @Nullable Change change) {
@@ -190,8 +185,7 @@ public final class ClusterModel {
         var come = new HashSet<>(next.voters());
         come.removeAll(before.membership().voters());
         if (gone.size() + come.size() > 1) {
-            throw new InvariantViolation(
-                    Invariant.MEMBERSHIP, "quorums may not overlap at %s", next);
+            throw new InvariantViolation(Invariant.MEMBERSHIP, "quorums may not overlap at %s", next);
         }
         return next;
     }
@@ -213,6 +207,5 @@ public final class ClusterModel {
      * @param knownInTerm the term in which a node first applied it: it was committed then at the
      *     latest
      */
-    private record Slot(
-            long term, long digest, long hash, long knownInTerm, Membership membership) {}
+    private record Slot(long term, long digest, long hash, long knownInTerm, Membership membership) {}
 }

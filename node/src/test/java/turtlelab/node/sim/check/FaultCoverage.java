@@ -35,11 +35,7 @@ public final class FaultCoverage {
     @Override
     public String toString() {
         return counts.entrySet().stream()
-                .map(
-                        entry ->
-                                entry.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                                        + " "
-                                        + entry.getValue())
+                .map(entry -> entry.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + entry.getValue())
                 .collect(Collectors.joining(", "));
     }
 

@@ -20,11 +20,8 @@ public final class RaftInvariants {
         var changes = 0;
         for (long i = status.appliedIndex() + 1; i <= status.lastIndex(); i++) {
             var entry = log.get(i);
-            if (entry.kind() == EntryKind.MEMBERSHIP
-                    && ++changes > 1
-                    && entry.term() == status.term()) {
-                throw new InvariantViolation(
-                        Invariant.ONE_CHANGE, "%s leads two changes at once", status.self());
+            if (entry.kind() == EntryKind.MEMBERSHIP && ++changes > 1 && entry.term() == status.term()) {
+                throw new InvariantViolation(Invariant.ONE_CHANGE, "%s leads two changes at once", status.self());
             }
         }
     }
@@ -35,10 +32,7 @@ public final class RaftInvariants {
         for (long i = status.appliedIndex() + 1; i <= status.commitIndex(); i++) {
             if (engine.raft().log().get(i).kind() == EntryKind.MEMBERSHIP) {
                 throw new InvariantViolation(
-                        Invariant.VOTERS_ONLY,
-                        "%s campaigns, but has yet to apply the change at %d",
-                        status.self(),
-                        i);
+                        Invariant.VOTERS_ONLY, "%s campaigns, but has yet to apply the change at %d", status.self(), i);
             }
         }
     }
@@ -65,12 +59,11 @@ public final class RaftInvariants {
             case RaftMessage.VoteRequest request -> {
                 model.votes(request.from(), request.term(), request.from());
                 if (!engine.status().membership().isVoter(request.from())) {
-                    throw new InvariantViolation(
-                            Invariant.VOTERS_ONLY, "%s campaigns without a vote", request.from());
+                    throw new InvariantViolation(Invariant.VOTERS_ONLY, "%s campaigns without a vote", request.from());
                 }
             }
-            case RaftMessage.VoteResponse answer when answer.granted() ->
-                    model.votes(answer.from(), answer.term(), answer.to());
+            case RaftMessage.VoteResponse answer
+            when answer.granted() -> model.votes(answer.from(), answer.term(), answer.to());
             default -> {}
         }
     }

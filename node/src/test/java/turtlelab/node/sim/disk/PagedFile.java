@@ -77,8 +77,7 @@ final class PagedFile {
 
     private void keep(Change change) {
         switch (change) {
-            case Write(var position, var bytes, var length) ->
-                    durable.write(position, bytes, 0, length);
+            case Write(var position, var bytes, var length) -> durable.write(position, bytes, 0, length);
             case Truncate(var size) -> durable.resize(size);
         }
     }

@@ -22,7 +22,8 @@ final class SimulatedDirectory<F> {
     private final Map<String, F> cached = new TreeMap<>();
 
     /** A create or rename; without a file, a delete. */
-    private record Change<F>(String from, String to, @Nullable F file) {
+    private record Change<F>(
+            String from, String to, @Nullable F file) {
         void applyTo(Map<String, F> names) {
             names.remove(from);
             if (file != null) {

@@ -139,23 +139,22 @@ public final class SimulatedFolder {
         }
     }
 
-    private final SimulatedStateFile.Access access =
-            new SimulatedStateFile.Access() {
-                @Override
-                public boolean lives(int asking) {
-                    return asking == process;
-                }
+    private final SimulatedStateFile.Access access = new SimulatedStateFile.Access() {
+        @Override
+        public boolean lives(int asking) {
+            return asking == process;
+        }
 
-                @Override
-                public void before(int asking, String operation) throws IOException {
-                    requireAlive(asking, operation);
-                    faults.before(operation);
-                    requireAlive(asking, operation);
-                }
+        @Override
+        public void before(int asking, String operation) throws IOException {
+            requireAlive(asking, operation);
+            faults.before(operation);
+            requireAlive(asking, operation);
+        }
 
-                @Override
-                public int written(int length) {
-                    return tearing == null ? 0 : tearing.nextInt(length + 1);
-                }
-            };
+        @Override
+        public int written(int length) {
+            return tearing == null ? 0 : tearing.nextInt(length + 1);
+        }
+    };
 }

@@ -22,7 +22,8 @@ class SimulatedFolderTest {
         for (int life = 0; life < 5; life++) {
             work(disk, life);
             work(other, life);
-            assertThat(Arrays.mismatch(disk.contents(FILE), other.contents(FILE))).isEqualTo(-1);
+            assertThat(Arrays.mismatch(disk.contents(FILE), other.contents(FILE)))
+                    .isEqualTo(-1);
         }
     }
 
@@ -58,8 +59,7 @@ class SimulatedFolderTest {
         try (var storage = Storage.open(disk.open(), FILE)) {
             for (int round = 1; round <= 20; round++) {
                 for (int i = 0; i < 50; i++) {
-                    storage.table("t" + random.nextInt(3))
-                            .put(key(random.nextInt(300)), key(random.nextInt()));
+                    storage.table("t" + random.nextInt(3)).put(key(random.nextInt(300)), key(random.nextInt()));
                 }
                 storage.compactChunks();
                 storage.commit(new SnapshotMetadata(round, seed, Bytes.EMPTY));

@@ -37,8 +37,7 @@ final class CommandGenerator {
             case 3 -> write(new Operation.Delete(KeyRange.single(key()), random.nextBoolean()));
             case 4 -> write(new Operation.Delete(new KeyRange(key(), key()), true));
             case 5, 6, 7, 8 -> write(compareAndSwap(number));
-            case 9 ->
-                    new Command.Compact(referenceState.state().kv().revision() - random.nextInt(4));
+            case 9 -> new Command.Compact(referenceState.state().kv().revision() - random.nextInt(4));
             case 10, 11 -> v2(new V2Command.Set(path(), file(number)));
             case 12 -> v2(new V2Command.CreateInOrder("/queue", file(number)));
             case 13 -> v2(new V2Command.Delete(path(), false, false));
@@ -57,17 +56,14 @@ final class CommandGenerator {
     private Operation compareAndSwap(long number) {
         var key = key();
         var version = random.nextInt(4);
-        var guard =
-                new Compare(
-                        KeyRange.single(key),
-                        random.nextBoolean() ? Compare.Relation.LESS : Compare.Relation.EQUAL,
-                        new Compare.Operand.Version(version));
+        var guard = new Compare(
+                KeyRange.single(key),
+                random.nextBoolean() ? Compare.Relation.LESS : Compare.Relation.EQUAL,
+                new Compare.Operand.Version(version));
         return new Operation.Txn(
                 List.of(guard),
                 List.of(new Operation.Put(key, value(number), 0, false, false, false)),
-                List.of(
-                        new Operation.Put(
-                                Bytes.utf8("else"), value(number), 0, true, false, false)));
+                List.of(new Operation.Put(Bytes.utf8("else"), value(number), 0, true, false, false)));
     }
 
     private Operation put(long number) {
@@ -92,8 +88,7 @@ final class CommandGenerator {
     }
 
     private V2Command.Condition condition() {
-        return new V2Command.Condition(
-                null, referenceState.state().v2().index() - random.nextInt(6));
+        return new V2Command.Condition(null, referenceState.state().v2().index() - random.nextInt(6));
     }
 
     private Bytes key() {

@@ -50,9 +50,7 @@ final class FullMember implements NodeBackend {
         reference.begin(initialMembers);
         durable = initialMembers.members().size();
         try (var storage = Storage.open(disk.open(), FILE)) {
-            snapshot.restoreInto(
-                    storage,
-                    new SnapshotMetadata(durable, 1, MembershipCodec.encode(initialMembers)));
+            snapshot.restoreInto(storage, new SnapshotMetadata(durable, 1, MembershipCodec.encode(initialMembers)));
         }
         return true;
     }
@@ -62,14 +60,13 @@ final class FullMember implements NodeBackend {
         effect = FaultEffect.FINE;
         disk.setFaults(DiskFaultHook.NONE);
         var workers = new SimulatedWorkers(context.delayer(), context.random());
-        var settings =
-                new ReplicaSettings(
-                        context.self(),
-                        new ClusterId(1),
-                        Duration.ofMillis(200),
-                        -1,
-                        new PerRunTime(context.world().scheduler(), ++runs),
-                        context.fatal());
+        var settings = new ReplicaSettings(
+                context.self(),
+                new ClusterId(1),
+                Duration.ofMillis(200),
+                -1,
+                new PerRunTime(context.world().scheduler(), ++runs),
+                context.fatal());
         var storage = Storage.open(disk.open(), FILE);
         var replica = LocalReplica.open(settings, storage, workers);
         return new MemberRun(context, reference, workers, replica, index -> durable = index);
@@ -111,17 +108,16 @@ final class FullMember implements NodeBackend {
         var left = new int[] {random.nextInt(SOON)};
         var fails = random.nextInt(4) == 0;
         disk.tearWrites(random);
-        disk.setFaults(
-                operation -> {
-                    if (left[0]-- != 0) {
-                        return;
-                    }
-                    if (fails) {
-                        effect = FaultEffect.DISK_FAILED;
-                        throw new IOException("the disk failed to " + operation);
-                    }
-                    effect = FaultEffect.ENDED;
-                    disk.kill();
-                });
+        disk.setFaults(operation -> {
+            if (left[0]-- != 0) {
+                return;
+            }
+            if (fails) {
+                effect = FaultEffect.DISK_FAILED;
+                throw new IOException("the disk failed to " + operation);
+            }
+            effect = FaultEffect.ENDED;
+            disk.kill();
+        });
     }
 }

@@ -44,8 +44,7 @@ public final class FullMemberStack implements NodeStack {
     }
 
     @Override
-    public SimulatedWorkload clients(
-            SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
+    public SimulatedWorkload clients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
         return new MemberClients(cluster, world, random, reference);
     }
 }

@@ -24,8 +24,7 @@ class LivenessSimulationTest {
 
     static LongStream seeds() {
         long first = Long.getLong("liveness.first", 1);
-        return LongStream.range(
-                first, first + Long.getLong("liveness.seeds", ThoroughMode.times(4, 40)));
+        return LongStream.range(first, first + Long.getLong("liveness.seeds", ThoroughMode.times(4, 40)));
     }
 
     @ParameterizedTest
@@ -37,7 +36,8 @@ class LivenessSimulationTest {
         for (int i = 0; i < REQUESTS; i++) {
             var _ = cluster.anyMember().execute(new Command.GrantLease(LEASE + i, 600));
             cluster.idle(500);
-            assertThat(cluster.await(cluster.anyMember().readIndex()).confirmed()).isTrue();
+            assertThat(cluster.await(cluster.anyMember().readIndex()).confirmed())
+                    .isTrue();
         }
     }
 
@@ -75,7 +75,8 @@ class LivenessSimulationTest {
         for (int i = 0; i < REQUESTS; i++) {
             cluster.idle(500);
             var target = cluster.anyFollower();
-            assertThat(cluster.await(cluster.leader().transferLeadership(target.self()))).isEmpty();
+            assertThat(cluster.await(cluster.leader().transferLeadership(target.self())))
+                    .isEmpty();
             assertThat(cluster.leader()).isSameAs(target);
         }
     }
@@ -84,30 +85,25 @@ class LivenessSimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void oneSnapshotIsEnoughWhileAWriterNeverStops(long seed) {
-        var cluster =
-                new SlowCluster(
-                        seed,
-                        it ->
-                                it.setLimits(
-                                        new RaftLimits(
-                                                4_000, 256, 16_000, 1 << 20, 1_000, 20, 20_000,
-                                                1_000)));
+        var cluster = new SlowCluster(
+                seed, it -> it.setLimits(new RaftLimits(4_000, 256, 16_000, 1 << 20, 1_000, 20, 20_000, 1_000)));
         var follower = cluster.anyFollower();
         cluster.isolate(follower);
         for (int i = 0; i < 60; i++) {
             cluster.await(cluster.leader().execute(put("old" + i, 10_000)));
         }
-        cluster.repeat(
-                20,
-                () -> {
-                    var _ = cluster.leader().execute(put("new", 800));
-                });
+        cluster.repeat(20, () -> {
+            var _ = cluster.leader().execute(put("new", 800));
+        });
         cluster.advance(500);
         cluster.reconnect(follower, 150_000);
         cluster.advance(14_000);
-        assertThat(
-                        LongStream.of(follower.metrics().applying().snapshots().received().counts())
-                                .sum())
+        assertThat(LongStream.of(follower.metrics()
+                                .applying()
+                                .snapshots()
+                                .received()
+                                .counts())
+                        .sum())
                 .isEqualTo(1);
         assertThat(cluster.leader().state().appliedIndex() - follower.state().appliedIndex())
                 .isLessThan(20);
@@ -122,12 +118,10 @@ class LivenessSimulationTest {
         cluster.slowDisk(leader, 40);
         for (long id = LEASE; id < LEASE + REQUESTS; id++) {
             cluster.await(leader.execute(new Command.GrantLease(id, 600)));
-            assertThat(cluster.await(cluster.lessor(leader).keepAlive(id)))
-                    .isInstanceOf(LeaseResult.Alive.class);
+            assertThat(cluster.await(cluster.lessor(leader).keepAlive(id))).isInstanceOf(LeaseResult.Alive.class);
             cluster.await(cluster.anyFollower().execute(new Command.RevokeLease(id)));
             var timeToLive = cluster.lessor(leader).timeToLive(id, false);
-            assertThat(cluster.await(cluster.lessor(leader).keepAlive(id)))
-                    .isEqualTo(new LeaseResult.NotFound());
+            assertThat(cluster.await(cluster.lessor(leader).keepAlive(id))).isEqualTo(new LeaseResult.NotFound());
             assertThat(cluster.await(timeToLive)).isEqualTo(new LeaseResult.NotFound());
         }
     }
@@ -139,21 +133,21 @@ class LivenessSimulationTest {
         cluster.slowLinks(200);
         cluster.await(cluster.leader().execute(new Command.GrantLease(LEASE, 600)));
         var lessor = cluster.lessor(cluster.anyMember());
-        var calls = Stream.generate(() -> lessor.timeToLive(LEASE, false)).limit(200).toList();
+        var calls = Stream.generate(() -> lessor.timeToLive(LEASE, false))
+                .limit(200)
+                .toList();
         assertThat(calls).allMatch(call -> cluster.await(call) instanceof LeaseResult.Alive);
     }
 
     private static Command put(String key, int bytes) {
         return new Command.Write(
-                new Operation.Put(
-                        Bytes.utf8(key), Bytes.wrap(new byte[bytes]), 0, false, false, false));
+                new Operation.Put(Bytes.utf8(key), Bytes.wrap(new byte[bytes]), 0, false, false, false));
     }
 
     private static void assertKeptAlive(SlowCluster cluster, LocalReplica member) {
         for (int i = 0; i < REQUESTS; i++) {
             cluster.idle(1_000);
-            assertThat(cluster.await(cluster.lessor(member).keepAlive(LEASE)))
-                    .isInstanceOf(LeaseResult.Alive.class);
+            assertThat(cluster.await(cluster.lessor(member).keepAlive(LEASE))).isInstanceOf(LeaseResult.Alive.class);
         }
     }
 }

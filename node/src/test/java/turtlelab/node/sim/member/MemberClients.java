@@ -28,11 +28,7 @@ final class MemberClients extends SimulatedWorkload {
     private final CommandGenerator generator;
     private long number;
 
-    MemberClients(
-            SimulatedCluster cluster,
-            SimulationWorld world,
-            SplittableRandom random,
-            ReferenceState reference) {
+    MemberClients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random, ReferenceState reference) {
         super(cluster, world, random);
         this.reference = reference;
         this.generator = new CommandGenerator(random.split(), reference);
@@ -55,24 +51,17 @@ final class MemberClients extends SimulatedWorkload {
         var own = ++number;
         var command = generator.next(own, node.term());
         world.trace().event("client asks n%d for %s", node.number(), command);
-        sendRequest(
-                node,
-                request,
-                replica -> replica.execute(command),
-                outcome -> checkOutcome(own, outcome));
+        sendRequest(node, request, replica -> replica.execute(command), outcome -> checkOutcome(own, outcome));
     }
 
     @Override
     protected void read(SimulatedNode node, Runnable then) {
         var request = new Request(node, newest(), then);
         world.trace().event("client reads at n%d", node.number());
-        node.withBackend(
-                instance -> {
-                    var replica = ((MemberRun) instance).replica();
-                    onResponse(
-                            replica.readIndex(),
-                            point -> checkRead(request, replica, point.confirmed()));
-                });
+        node.withBackend(instance -> {
+            var replica = ((MemberRun) instance).replica();
+            onResponse(replica.readIndex(), point -> checkRead(request, replica, point.confirmed()));
+        });
         world.scheduler().after(TIMEOUT, request::giveUp);
     }
 
@@ -81,29 +70,21 @@ final class MemberClients extends SimulatedWorkload {
             request.giveUp();
             return;
         }
-        world.coverage()
-                .count(request.node.isLeader() ? Fact.READS_AT_LEADER : Fact.READS_AT_FOLLOWER);
+        world.coverage().count(request.node.isLeader() ? Fact.READS_AT_LEADER : Fact.READS_AT_FOLLOWER);
         reference.check(replica.state());
         request.answered(replica.state().appliedIndex());
     }
 
     /** Handles a response outside its future, which would swallow a violation. */
     private <T> void onResponse(CompletableFuture<T> response, Consumer<T> handler) {
-        var _ =
-                response.thenAccept(handler)
-                        .exceptionally(
-                                failure -> {
-                                    if (failure.getCause()
-                                            instanceof InvariantViolation violation) {
-                                        world.scheduler()
-                                                .after(
-                                                        0,
-                                                        () -> {
-                                                            throw violation;
-                                                        });
-                                    }
-                                    return null;
-                                });
+        var _ = response.thenAccept(handler).exceptionally(failure -> {
+            if (failure.getCause() instanceof InvariantViolation violation) {
+                world.scheduler().after(0, () -> {
+                    throw violation;
+                });
+            }
+            return null;
+        });
     }
 
     private interface Sender {
@@ -115,19 +96,15 @@ final class MemberClients extends SimulatedWorkload {
         long index(Outcome outcome);
     }
 
-    private void sendRequest(
-            SimulatedNode node, Request request, Sender sender, Verifier verifier) {
-        node.withBackend(
-                instance ->
-                        onResponse(
-                                sender.at(((MemberRun) instance).replica()),
-                                outcome -> request.answered(verifier.index(outcome))));
+    private void sendRequest(SimulatedNode node, Request request, Sender sender, Verifier verifier) {
+        node.withBackend(instance -> onResponse(
+                sender.at(((MemberRun) instance).replica()), outcome -> request.answered(verifier.index(outcome))));
         world.scheduler().after(TIMEOUT, request::giveUp);
     }
 
     private long checkOutcome(long own, Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Applied(var result, var index, _) -> {
+            case Outcome.Applied(var result, var index, var _) -> {
                 reference.check(index, result);
                 world.coverage().count(Fact.WRITES_ACKNOWLEDGED);
                 yield index;
@@ -145,21 +122,16 @@ final class MemberClients extends SimulatedWorkload {
 
     private void defragment(SimulatedNode node) {
         world.trace().event("n%d is defragmented", node.number());
-        node.withBackend(
-                instance ->
-                        onResponse(
-                                ((MemberRun) instance).replica().maintenance().defragment(),
-                                _ -> world.coverage().count(Fact.DEFRAGMENTATIONS)));
+        node.withBackend(instance -> onResponse(
+                ((MemberRun) instance).replica().maintenance().defragment(),
+                _ -> world.coverage().count(Fact.DEFRAGMENTATIONS)));
         scheduleNext();
     }
 
     private void takeSnapshot(SimulatedNode node) {
         world.trace().event("n%d gives an image", node.number());
-        node.withBackend(
-                instance ->
-                        onResponse(
-                                ((MemberRun) instance).replica().maintenance().snapshot(),
-                                this::readSnapshot));
+        node.withBackend(instance ->
+                onResponse(((MemberRun) instance).replica().maintenance().snapshot(), this::readSnapshot));
         scheduleNext();
     }
 

@@ -40,8 +40,7 @@ class MemberSimulationTest {
         var hours = simulated / 3_600e9;
         var minutes = (TimeSource.SYSTEM.nanos() - from) / 60e9;
         System.out.printf(
-                "%d seeds from %d, %.1f simulated hours a minute: %s%n",
-                SEEDS, FIRST, hours / minutes, faultCoverage);
+                "%d seeds from %d, %.1f simulated hours a minute: %s%n", SEEDS, FIRST, hours / minutes, faultCoverage);
         assertThat(failures).isEmpty();
         if (SEEDS >= MIN_SEEDS_FOR_COVERAGE) {
             for (var fact : Fact.values()) {
@@ -56,18 +55,15 @@ class MemberSimulationTest {
         for (long seed = 1; seed <= 3; seed++) {
             var once = run(seed, false).world().trace().hash();
             assertThat(run(seed, true).world().trace().hash()).isEqualTo(once);
-            assertThat(seen.add(once)).as("seed %d differs from the others", seed).isTrue();
+            assertThat(seen.add(once))
+                    .as("seed %d differs from the others", seed)
+                    .isTrue();
         }
     }
 
     private static SeedRunner.Result run(long seed, boolean verbose) {
         var random = new SplittableRandom(seed);
-        return SeedRunner.run(
-                SimulationPlan.of(random),
-                new FullMemberStack(seed),
-                NodeBugs.NONE,
-                random,
-                verbose);
+        return SeedRunner.run(SimulationPlan.of(random), new FullMemberStack(seed), NodeBugs.NONE, random, verbose);
     }
 
     private static String report(long seed) {

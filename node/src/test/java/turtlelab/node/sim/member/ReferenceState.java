@@ -39,8 +39,7 @@ import turtlelab.node.storage.Storage;
  * does, never restarts, and records its hash at every index.
  */
 final class ReferenceState {
-    private static final KeyRange EVERYTHING =
-            new KeyRange(Bytes.wrap(new byte[1]), Bytes.wrap(new byte[1]));
+    private static final KeyRange EVERYTHING = new KeyRange(Bytes.wrap(new byte[1]), Bytes.wrap(new byte[1]));
 
     private final ReplicatedState state;
     private final List<Integer> sums = new ArrayList<>();
@@ -97,8 +96,7 @@ final class ReferenceState {
         if (isNew(entry)) {
             if (change.refusal().isEmpty()) {
                 setMembers(after);
-                state.countMembershipChange(
-                        change.change() instanceof MembershipChange.Remove ? 2 : 1);
+                state.countMembershipChange(change.change() instanceof MembershipChange.Remove ? 2 : 1);
                 memberships.put(entry.index(), after);
             }
             note(entry);
@@ -108,8 +106,7 @@ final class ReferenceState {
     /** Checks a member's state hash. */
     void check(MemberId member, long index, int sum) {
         if (sums.get((int) index) != sum) {
-            throw new InvariantViolation(
-                    Invariant.EQUAL_STATE, "%s has other data than the log at %d", member, index);
+            throw new InvariantViolation(Invariant.EQUAL_STATE, "%s has other data than the log at %d", member, index);
         }
     }
 
@@ -137,16 +134,12 @@ final class ReferenceState {
         var found = seen.kv().range(everything);
         if (!keys(found).equals(keys(expected))) {
             throw new InvariantViolation(
-                    Invariant.EQUAL_STATE,
-                    "a reader sees %s at revision %d instead of %s",
-                    found,
-                    revision,
-                    expected);
+                    Invariant.EQUAL_STATE, "a reader sees %s at revision %d instead of %s", found, revision, expected);
         }
     }
 
     private static List<KeyValue> keys(KvResponse answer) {
-        return answer instanceof KvResponse.Success(KvResult.Ranged(var found, _, _, _))
+        return answer instanceof KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _))
                 ? found
                 : List.of();
     }
@@ -162,19 +155,14 @@ final class ReferenceState {
     }
 
     private void setMembers(Membership membership) {
-        state.setMembers(
-                membership.peers().stream()
-                        .map(
-                                peer ->
-                                        new MemberRecords.RaftMember(
-                                                peer.id(), peer.peerUrls(), peer.learner()))
-                        .toList());
+        state.setMembers(membership.peers().stream()
+                .map(peer -> new MemberRecords.RaftMember(peer.id(), peer.peerUrls(), peer.learner()))
+                .toList());
     }
 
     private boolean isNew(RaftEntry entry) {
         if (entry.index() > sums.size()) {
-            throw new InvariantViolation(
-                    Invariant.APPLY_IN_ORDER, "nobody has applied %d", sums.size());
+            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "nobody has applied %d", sums.size());
         }
         return entry.index() == sums.size();
     }
@@ -191,18 +179,15 @@ final class ReferenceState {
         try {
             var proposal = CommandCodec.decode(entry.data());
             if (!proposals.add(proposal.id())) {
-                throw new InvariantViolation(
-                        Invariant.APPLY_IN_ORDER, "%s is in the log twice", proposal.id());
+                throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "%s is in the log twice", proposal.id());
             }
-            if (proposal.command() instanceof Command.Write(Operation.Put(_, var value, _, _, _, _))
+            if (proposal.command() instanceof Command.Write(Operation.Put(var _, var value, var _, var _, var _, var _))
                     && refused.contains(value)) {
-                throw new InvariantViolation(
-                        Invariant.APPLY_IN_ORDER, "%s was refused", value.utf8());
+                throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "%s was refused", value.utf8());
             }
             results.put(entry.index(), state.apply(proposal.command(), entry.term()));
         } catch (MalformedCommandException e) {
-            throw new InvariantViolation(
-                    Invariant.APPLY_IN_ORDER, "entry %d: %s", entry.index(), e);
+            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "entry %d: %s", entry.index(), e);
         }
     }
 }

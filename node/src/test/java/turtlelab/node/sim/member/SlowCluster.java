@@ -39,15 +39,9 @@ final class SlowCluster {
     SlowCluster(long seed, Consumer<SimulatedCluster> setUp) {
         random = new SplittableRandom(seed);
         var faultCoverage = new FaultCoverage();
-        var world =
-                new SimulationWorld(
-                        scheduler,
-                        new SimulationTrace(scheduler, false),
-                        faultCoverage,
-                        new ClusterModel(faultCoverage));
-        cluster =
-                new SimulatedCluster(
-                        world, random.split(), new FullMemberStack(seed), NodeBugs.NONE);
+        var world = new SimulationWorld(
+                scheduler, new SimulationTrace(scheduler, false), faultCoverage, new ClusterModel(faultCoverage));
+        cluster = new SimulatedCluster(world, random.split(), new FullMemberStack(seed), NodeBugs.NONE);
         cluster.setLinkDelay(Duration.ofMillis(1));
         setUp.accept(cluster);
         cluster.bootstrap(random.nextBoolean() ? 3 : 5);
@@ -56,7 +50,8 @@ final class SlowCluster {
             node.withBackend(instance -> replicas.add(((MemberRun) instance).replica()));
         }
         replicas.forEach(replica -> lessors.add(replica, ELECTION_TIMEOUT));
-        replicas.forEach(replica -> assertThat(await(replica.readIndex()).confirmed()).isTrue());
+        replicas.forEach(
+                replica -> assertThat(await(replica.readIndex()).confirmed()).isTrue());
     }
 
     /**
@@ -90,8 +85,7 @@ final class SlowCluster {
 
     /** Draws a jitter of up to a fifth of the election timeout. */
     void reconnect(LocalReplica replica, int bytesPerSecond) {
-        cluster.reconnect(
-                nodeOf(replica).number(), bytesPerSecond, Duration.ofMillis(random.nextInt(40)));
+        cluster.reconnect(nodeOf(replica).number(), bytesPerSecond, Duration.ofMillis(random.nextInt(40)));
     }
 
     /** Runs an action at this interval for the rest of the run. */

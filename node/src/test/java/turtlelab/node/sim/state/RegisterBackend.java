@@ -24,9 +24,7 @@ public final class RegisterBackend implements NodeBackend {
 
     @Override
     public Instance begin(StartContext context) {
-        var state =
-                new SimulatedState(
-                        context.self(), context.world(), disk, context.listener(), context.term());
+        var state = new SimulatedState(context.self(), context.world(), disk, context.listener(), context.term());
         return new Run(state, context.random().nextInt(1, MAX_TICKS_TO_SYNC));
     }
 

@@ -22,8 +22,7 @@ import turtlelab.node.consensus.RaftSnapshotMeta;
  * @param values newest value of each key
  * @param hash over everything applied up to here
  */
-public record RegisterSnapshot(
-        LogPosition position, Membership membership, Map<Long, Long> values, long hash) {
+public record RegisterSnapshot(LogPosition position, Membership membership, Map<Long, Long> values, long hash) {
     public static final RegisterSnapshot EMPTY =
             new RegisterSnapshot(LogPosition.ORIGIN, Membership.EMPTY, Map.of(), 0);
 

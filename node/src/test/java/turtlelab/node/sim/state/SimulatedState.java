@@ -42,12 +42,7 @@ public final class SimulatedState implements StateMachine {
     private long hash;
     private int batches;
 
-    public SimulatedState(
-            MemberId self,
-            SimulationWorld world,
-            StateDisk disk,
-            Listener listener,
-            LongSupplier term) {
+    public SimulatedState(MemberId self, SimulationWorld world, StateDisk disk, Listener listener, LongSupplier term) {
         this.self = self;
         this.world = world;
         this.disk = disk;
@@ -113,11 +108,7 @@ public final class SimulatedState implements StateMachine {
     private void advance(RaftEntry entry, ClusterModel.@Nullable Change change) {
         if (entry.index() != position.index() + 1) {
             throw new InvariantViolation(
-                    Invariant.APPLY_IN_ORDER,
-                    "%s applies %d behind %d",
-                    self,
-                    entry.index(),
-                    position.index());
+                    Invariant.APPLY_IN_ORDER, "%s applies %d behind %d", self, entry.index(), position.index());
         }
         hash = ClusterModel.hash(hash, entry);
         position = entry.position();

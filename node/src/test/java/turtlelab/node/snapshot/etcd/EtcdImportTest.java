@@ -59,9 +59,7 @@ class EtcdImportTest {
         in(EtcdBucket.CLUSTER).entry(Bytes.utf8("downgrade"), Bytes.utf8("{}"));
         in(EtcdBucket.KEY).entry(revision(2), put(2));
         in(EtcdBucket.LEASE)
-                .entry(
-                        Bytes.of(7),
-                        Bytes.wrap(HexFormat.of().parseHex("080710d8041814"))); // 20 of 600 s left
+                .entry(Bytes.of(7), Bytes.wrap(HexFormat.of().parseHex("080710d8041814"))); // 20 of 600 s left
         in(EtcdBucket.META).entry(Bytes.utf8("confState"), Bytes.utf8("{\"voters\":[1]}"));
         file.entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.6.0"));
         file.entry(Bytes.utf8("term"), Bytes.of(2));
@@ -71,10 +69,7 @@ class EtcdImportTest {
 
     @Test
     void aNewerStorageVersionIsRefused() {
-        assertThatThrownBy(
-                        () ->
-                                in(EtcdBucket.META)
-                                        .entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.8.0")))
+        assertThatThrownBy(() -> in(EtcdBucket.META).entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.8.0")))
                 .hasMessageContaining("etcd 3.8.0");
     }
 
@@ -102,7 +97,11 @@ class EtcdImportTest {
 
         auth.finish(ProtoValue.encode(logins), stateRestorer);
 
-        assertThat(ReplicatedState.open(storage).accounts().user("ada").orElseThrow().since())
+        assertThat(ReplicatedState.open(storage)
+                        .accounts()
+                        .user("ada")
+                        .orElseThrow()
+                        .since())
                 .isEqualTo(6);
     }
 
@@ -122,11 +121,10 @@ class EtcdImportTest {
     }
 
     private static Bytes put(long revision) throws IOException {
-        return ProtoValue.encode(
-                turtlelab.api.KeyValue.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("k"))
-                        .setCreateRevision(2)
-                        .setModRevision(revision)
-                        .setVersion(revision - 1));
+        return ProtoValue.encode(turtlelab.api.KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setCreateRevision(2)
+                .setModRevision(revision)
+                .setVersion(revision - 1));
     }
 }

@@ -77,8 +77,7 @@ public final class SoakClients implements AutoCloseable {
     /** Pauses the clients and waits until none is busy. */
     public void pause() throws SoakViolationException, InterruptedException {
         if (!turn.writeLock().tryLock(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new SoakViolationException(
-                    "a client waits for " + TIMEOUT_SECONDS + " s, beyond its deadline");
+            throw new SoakViolationException("a client waits for " + TIMEOUT_SECONDS + " s, beyond its deadline");
         }
     }
 

@@ -31,10 +31,8 @@ final class SoakCounterClient implements SoakClient {
         }
         long value = value(state);
         if (value < least) {
-            writeStats.report(
-                    Optional.of(
-                            "a linearizable read of %s found %d, after it was incremented to %d"
-                                    .formatted(key, value, least)));
+            writeStats.report(Optional.of(
+                    "a linearizable read of %s found %d, after it was incremented to %d".formatted(key, value, least)));
         }
         switch (writeStats.count(keys.swap(key, state, "" + (value + 1)))) {
             case WriteResult.Done(var revision) -> raised.add(revision);
@@ -53,19 +51,15 @@ final class SoakCounterClient implements SoakClient {
         long value = value(state);
         long least = begin + raised.size();
         long most = least + unknown.get() + longUnknown;
-        boolean counted = state.map(it -> it.version() == 0 || it.version() == value).orElse(true);
+        boolean counted =
+                state.map(it -> it.version() == 0 || it.version() == value).orElse(true);
         begin = value;
         raised.clear();
         longUnknown = unknown.getAndSet(0);
         return least <= value && value <= most && counted
                 ? List.of()
-                : List.of(
-                        "counter %s has %s, but expected %d, or up to %d with indeterminate writes"
-                                .formatted(
-                                        key,
-                                        state.map(SoakKeyState::toString).orElse("nothing"),
-                                        least,
-                                        most));
+                : List.of("counter %s has %s, but expected %d, or up to %d with indeterminate writes"
+                        .formatted(key, state.map(SoakKeyState::toString).orElse("nothing"), least, most));
     }
 
     @Override

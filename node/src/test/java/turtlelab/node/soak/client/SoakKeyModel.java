@@ -36,19 +36,15 @@ final class SoakKeyModel {
         long revision = found.map(SoakKeyState::modified).orElse(Long.MAX_VALUE);
         boolean isLast =
                 revision == last.getKey() || (found.isEmpty() && last.getValue().isEmpty());
-        boolean right =
-                isLast ? value.equals(last.getValue()) : revision > last.getKey() && mayBe(value);
+        boolean right = isLast ? value.equals(last.getValue()) : revision > last.getKey() && mayBe(value);
         return right
                 ? Optional.empty()
-                : Optional.of(
-                        "key %s has %s, but %s was acknowledged at %d, and nothing later"
-                                .formatted(
-                                        key,
-                                        found.map(SoakKeyState::toString).orElse("nothing"),
-                                        last.getValue()
-                                                .map(it -> '"' + it + '"')
-                                                .orElse("its deletion"),
-                                        last.getKey()));
+                : Optional.of("key %s has %s, but %s was acknowledged at %d, and nothing later"
+                        .formatted(
+                                key,
+                                found.map(SoakKeyState::toString).orElse("nothing"),
+                                last.getValue().map(it -> '"' + it + '"').orElse("its deletion"),
+                                last.getKey()));
     }
 
     private boolean mayBe(Optional<String> value) {
@@ -59,9 +55,7 @@ final class SoakKeyModel {
     void settle(Optional<SoakKeyState> found) {
         var last = acknowledged.lastEntry();
         acknowledged.clear();
-        acknowledged.put(
-                found.map(SoakKeyState::modified).orElse(last.getKey()),
-                found.map(SoakKeyState::value));
+        acknowledged.put(found.map(SoakKeyState::modified).orElse(last.getKey()), found.map(SoakKeyState::value));
         longUnknown = unknown;
         unknown = new HashSet<>();
     }

@@ -80,19 +80,13 @@ final class SoakLeaseClient implements SoakClient {
         int seconds = random.nextBoolean() ? LONG_SECONDS : 1 + random.nextInt(3);
         var grant = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
         var lease = soakCluster.any(random).leases().leaseGrant(grant);
-        var put =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key(lease.getID())))
-                        .setLease(lease.getID())
-                        .build();
+        var put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key(lease.getID())))
+                .setLease(lease.getID())
+                .build();
         var revision = soakCluster.any(random).kv().put(put).getHeader().getRevision();
         writeStats.count(new WriteResult.Done(revision));
-        held.add(
-                new Lease(
-                        lease.getID(),
-                        lease.getTTL(),
-                        revision,
-                        from + TimeUnit.SECONDS.toNanos(lease.getTTL())));
+        held.add(new Lease(lease.getID(), lease.getTTL(), revision, from + TimeUnit.SECONDS.toNanos(lease.getTTL())));
     }
 
     private static String key(long lease) {
@@ -123,10 +117,7 @@ final class SoakLeaseClient implements SoakClient {
 
     private String sendKeepAlive(long id) throws IOException {
         try {
-            return soakCluster
-                    .any(random)
-                    .node()
-                    .v3("/lease/keepalive", "{\"ID\":\"%d\"}".formatted(id));
+            return soakCluster.any(random).node().v3("/lease/keepalive", "{\"ID\":\"%d\"}".formatted(id));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -139,9 +130,8 @@ final class SoakLeaseClient implements SoakClient {
         var complaints = new ArrayList<String>();
         for (var lease : held) {
             if (now - lease.until() < 0 && !common.keys().containsKey(lease.key())) {
-                complaints.add(
-                        "key %s is gone, %d ms before its lease may end"
-                                .formatted(lease.key(), (lease.until() - now) / 1_000_000));
+                complaints.add("key %s is gone, %d ms before its lease may end"
+                        .formatted(lease.key(), (lease.until() - now) / 1_000_000));
             }
         }
         for (var lease : forgotten) {

@@ -60,8 +60,8 @@ final class SoakV2Keys implements SoakKeys {
             var result = send(request(key, "?quorum=true").GET());
             return switch (result.status()) {
                 case 200 ->
-                        new ReadResult.Found(
-                                Optional.of(SoakKeyState.of(result.body().path("node"))));
+                    new ReadResult.Found(
+                            Optional.of(SoakKeyState.of(result.body().path("node"))));
                 case 404 -> new ReadResult.Found(Optional.empty());
                 default -> new ReadResult.Failed(result.toString());
             };
@@ -83,12 +83,12 @@ final class SoakV2Keys implements SoakKeys {
             var text = body.toString();
             return switch (status) {
                 case 200, 201 ->
-                        new WriteResult.Done(body.path("node").path("modifiedIndex").asLong());
+                    new WriteResult.Done(body.path("node").path("modifiedIndex").asLong());
                 case 404, 412 -> new WriteResult.Refused(text);
                 default ->
-                        text.contains(EtcdError.NO_LEADER.text())
-                                ? new WriteResult.Refused(text)
-                                : new WriteResult.Unknown(text);
+                    text.contains(EtcdError.NO_LEADER.text())
+                            ? new WriteResult.Refused(text)
+                            : new WriteResult.Unknown(text);
             };
         }
     }
@@ -105,7 +105,8 @@ final class SoakV2Keys implements SoakKeys {
 
     private HttpRequest.Builder request(String key, String query) {
         var url = soakCluster.any(random).node().clientUrl();
-        return HttpRequest.newBuilder(URI.create(url + "/v2/keys" + key + query)).timeout(TIMEOUT);
+        return HttpRequest.newBuilder(URI.create(url + "/v2/keys" + key + query))
+                .timeout(TIMEOUT);
     }
 
     private static HttpRequest.Builder put(HttpRequest.Builder request, String value) {

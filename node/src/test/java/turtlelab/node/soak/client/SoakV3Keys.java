@@ -46,14 +46,14 @@ final class SoakV3Keys implements SoakKeys {
 
     @Override
     public WriteResult swap(String key, Optional<SoakKeyState> seen, String value) {
-        var unchanged =
-                Compare.newBuilder()
-                        .setKey(bytes(key))
-                        .setTarget(Compare.CompareTarget.VERSION)
-                        .setResult(Compare.CompareResult.EQUAL)
-                        .setVersion(seen.map(SoakKeyState::version).orElse(0L));
+        var unchanged = Compare.newBuilder()
+                .setKey(bytes(key))
+                .setTarget(Compare.CompareTarget.VERSION)
+                .setResult(Compare.CompareResult.EQUAL)
+                .setVersion(seen.map(SoakKeyState::version).orElse(0L));
         var put = RequestOp.newBuilder().setRequestPut(request(key, value));
-        var request = TxnRequest.newBuilder().addCompare(unchanged).addSuccess(put).build();
+        var request =
+                TxnRequest.newBuilder().addCompare(unchanged).addSuccess(put).build();
         try {
             var answer = soakCluster.any(random).kv().txn(request);
             return answer.getSucceeded()

@@ -84,12 +84,11 @@ final class SoakWriter implements SoakClient {
     @Override
     public List<String> verify(MemberDump common) {
         var complaints = new ArrayList<String>();
-        memories.forEach(
-                (key, model) -> {
-                    var held = Optional.ofNullable(common.keys().get(key));
-                    model.violation(held).ifPresent(complaints::add);
-                    model.settle(held);
-                });
+        memories.forEach((key, model) -> {
+            var held = Optional.ofNullable(common.keys().get(key));
+            model.violation(held).ifPresent(complaints::add);
+            model.settle(held);
+        });
         return complaints;
     }
 

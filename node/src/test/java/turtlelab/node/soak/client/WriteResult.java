@@ -18,13 +18,12 @@ sealed interface WriteResult {
     record Unknown(String why) implements WriteResult {}
 
     /** Some errors guarantee that nothing was applied. */
-    Set<String> REFUSALS =
-            Set.of(
-                    EtcdError.NO_LEADER.text(),
-                    EtcdError.TOO_MANY_REQUESTS.text(),
-                    EtcdError.STOPPED.text(),
-                    EtcdError.LEARNER_CANNOT.text(),
-                    EtcdError.LEASE_NOT_FOUND.text());
+    Set<String> REFUSALS = Set.of(
+            EtcdError.NO_LEADER.text(),
+            EtcdError.TOO_MANY_REQUESTS.text(),
+            EtcdError.STOPPED.text(),
+            EtcdError.LEARNER_CANNOT.text(),
+            EtcdError.LEASE_NOT_FOUND.text());
 
     static WriteResult of(StatusRuntimeException failure) {
         var text = String.valueOf(failure.getStatus().getDescription());

@@ -78,11 +78,10 @@ public final class MemberDiff {
     /** Groups the members that have the same value. */
     private static String describe(Map<String, String> versions) {
         return versions.entrySet().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                Map.Entry::getValue,
-                                LinkedHashMap::new,
-                                Collectors.mapping(Map.Entry::getKey, Collectors.joining(" and "))))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Map.Entry::getKey, Collectors.joining(" and "))))
                 .entrySet()
                 .stream()
                 .map(it -> it.getValue() + ": " + it.getKey())

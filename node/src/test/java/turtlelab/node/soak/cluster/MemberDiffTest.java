@@ -11,20 +11,18 @@ class MemberDiffTest {
 
     @Test
     void equalMembersDifferInNothing() {
-        assertThat(MemberDiff.between(List.of(dump("n1", 965), dump("n2", 965)))).isEmpty();
+        assertThat(MemberDiff.between(List.of(dump("n1", 965), dump("n2", 965))))
+                .isEmpty();
     }
 
     @Test
     void differingMembersAreListedWithTheirValues() {
         var portraits = List.of(dump("n1", 965), dump("n2", 965), dump("n3", 972));
-        assertThat(MemberDiff.between(portraits))
-                .containsExactly(
-                        """
+        assertThat(MemberDiff.between(portraits)).containsExactly("""
                         revision
                             n1 and n2: 966
                             n3: 973\
-                        """,
-                        """
+                        """, """
                         key x
                             n1 and n2: "1", version 965, created at 2, modified at 966
                             n3: "1", version 972, created at 2, modified at 973\
@@ -42,7 +40,6 @@ class MemberDiffTest {
 
     private static MemberDump dump(String member, long version) {
         var keyState = new SoakKeyState("1", 2, version + 1, version, 0);
-        return new MemberDump(
-                member, version + 1, 1, new TreeMap<>(Map.of("x", keyState)), new TreeMap<>());
+        return new MemberDump(member, version + 1, 1, new TreeMap<>(Map.of("x", keyState)), new TreeMap<>());
     }
 }

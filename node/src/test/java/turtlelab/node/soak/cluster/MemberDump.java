@@ -50,16 +50,11 @@ public record MemberDump(
         var keys = new TreeMap<String, SoakKeyState>();
         var all = RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setSerializable(true);
         var range = soakMember.kv().range(all.build());
-        range.getKvsList()
-                .forEach(pair -> keys.put(pair.getKey().toStringUtf8(), SoakKeyState.of(pair)));
+        range.getKvsList().forEach(pair -> keys.put(pair.getKey().toStringUtf8(), SoakKeyState.of(pair)));
         addV2(soakMember, keys);
         var index = soakMember.node().header("/v2/keys/", "X-Etcd-Index").orElse("0");
         return new MemberDump(
-                soakMember.name(),
-                range.getHeader().getRevision(),
-                Long.parseLong(index),
-                keys,
-                rest(soakMember));
+                soakMember.name(), range.getHeader().getRevision(), Long.parseLong(index), keys, rest(soakMember));
     }
 
     private static void addV2(SoakMember soakMember, SortedMap<String, SoakKeyState> keys)
@@ -75,23 +70,21 @@ public record MemberDump(
         node.path("nodes").forEach(child -> add(child, keys));
     }
 
-    private static SortedMap<String, String> rest(SoakMember soakMember)
-            throws IOException, InterruptedException {
+    private static SortedMap<String, String> rest(SoakMember soakMember) throws IOException, InterruptedException {
         var rest = new TreeMap<String, String>();
         JSON.readTree(soakMember.node().v3("/lease/leases", "{}"))
                 .path("leases")
                 .forEach(
-                        it ->
-                                rest.put(
-                                        "lease " + Long.toHexString(it.path("ID").asLong()),
-                                        "there"));
+                        it -> rest.put("lease " + Long.toHexString(it.path("ID").asLong()), "there"));
         var hash = soakMember.maintenance().hashKV(HashKVRequest.getDefaultInstance());
-        rest.put(
-                "checksum of the v3 keys (hashkv)",
-                hash.getHash() + ", compacted at " + hash.getCompactRevision());
+        rest.put("checksum of the v3 keys (hashkv)", hash.getHash() + ", compacted at " + hash.getCompactRevision());
         rest.put(
                 "checksum of everything",
-                "" + soakMember.maintenance().hash(HashRequest.getDefaultInstance()).getHash());
+                ""
+                        + soakMember
+                                .maintenance()
+                                .hash(HashRequest.getDefaultInstance())
+                                .getHash());
         return rest;
     }
 }

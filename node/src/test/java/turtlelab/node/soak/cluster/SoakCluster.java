@@ -54,12 +54,11 @@ public final class SoakCluster implements AutoCloseable {
     /** Creates a member at the first free address. Start it after adding it to the cluster. */
     public SoakMember newMember() {
         var names = members.stream().map(SoakMember::name).toList();
-        var node =
-                IntStream.rangeClosed(1, names.size() + 1)
-                        .mapToObj(this::node)
-                        .filter(it -> !names.contains(it.name()))
-                        .findFirst()
-                        .orElseThrow();
+        var node = IntStream.rangeClosed(1, names.size() + 1)
+                .mapToObj(this::node)
+                .filter(it -> !names.contains(it.name()))
+                .findFirst()
+                .orElseThrow();
         return new SoakMember(node, log(node), initialCluster() + "," + node.entry(), "existing");
     }
 
@@ -119,18 +118,12 @@ public final class SoakCluster implements AutoCloseable {
         }
     }
 
-    private static void awaitHealth(SoakMember member)
-            throws SoakViolationException, InterruptedException {
+    private static void awaitHealth(SoakMember member) throws SoakViolationException, InterruptedException {
         long from = System.nanoTime();
         while (!member.isHealthy()) {
             if (System.nanoTime() - from > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
-                throw new SoakViolationException(
-                        "%s is not healthy after %d s (%s); end of its log:\n%s"
-                                .formatted(
-                                        member.name(),
-                                        TIMEOUT_SECONDS,
-                                        member.health(),
-                                        member.logTail()));
+                throw new SoakViolationException("%s is not healthy after %d s (%s); end of its log:\n%s"
+                        .formatted(member.name(), TIMEOUT_SECONDS, member.health(), member.logTail()));
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }

@@ -36,8 +36,7 @@ public record SoakKeyState(String value, long created, long modified, long versi
     public static String brief(String value) {
         return value.length() <= MAX_LENGTH
                 ? value
-                : "%s... (%d characters, hash %x)"
-                        .formatted(value.substring(0, 12), value.length(), value.hashCode());
+                : "%s... (%d characters, hash %x)".formatted(value.substring(0, 12), value.length(), value.hashCode());
     }
 
     @Override

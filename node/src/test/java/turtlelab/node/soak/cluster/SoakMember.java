@@ -57,11 +57,10 @@ public final class SoakMember implements AutoCloseable {
             // As the leader, this member catches followers up by snapshot; the others use the log.
             command.add("--snapshot-count=500");
         }
-        this.channel =
-                NettyChannelBuilder.forAddress(node.host(), 2379)
-                        .usePlaintext()
-                        .maxInboundMessageSize(MAX_RESPONSE_BYTES)
-                        .build();
+        this.channel = NettyChannelBuilder.forAddress(node.host(), 2379)
+                .usePlaintext()
+                .maxInboundMessageSize(MAX_RESPONSE_BYTES)
+                .build();
     }
 
     public String name() {
@@ -132,11 +131,7 @@ public final class SoakMember implements AutoCloseable {
         }
         if (running.isAlive()) {
             throw new SoakViolationException(
-                    name()
-                            + " runs "
-                            + seconds
-                            + " s after SIGTERM; end of its log:\n"
-                            + logTail());
+                    name() + " runs " + seconds + " s after SIGTERM; end of its log:\n" + logTail());
         }
         process = null;
     }
@@ -159,8 +154,7 @@ public final class SoakMember implements AutoCloseable {
     boolean isHealthy() throws SoakViolationException {
         var running = process;
         if (running == null || !running.isAlive()) {
-            throw new SoakViolationException(
-                    name() + " exited unexpectedly; end of its log:\n" + logTail());
+            throw new SoakViolationException(name() + " exited unexpectedly; end of its log:\n" + logTail());
         }
         return node.healthy() && isConnected();
     }
@@ -186,8 +180,7 @@ public final class SoakMember implements AutoCloseable {
     public String logTail() {
         try {
             var lines = Files.readAllLines(log);
-            return String.join(
-                    "\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
         } catch (IOException e) {
             return e.toString();
         }

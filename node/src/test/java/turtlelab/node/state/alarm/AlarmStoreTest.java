@@ -18,8 +18,7 @@ import turtlelab.node.storage.Storage;
 class AlarmStoreTest {
     private static final RaisedAlarm FULL = new RaisedAlarm(new MemberId(5), Alarm.NOSPACE);
     private static final RaisedAlarm CORRUPTED = new RaisedAlarm(new MemberId(-5), Alarm.CORRUPT);
-    private static final Operation.Delete DELETION =
-            new Operation.Delete(KeyRange.single(Bytes.utf8("k")), false);
+    private static final Operation.Delete DELETION = new Operation.Delete(KeyRange.single(Bytes.utf8("k")), false);
 
     private final Storage storage = Storage.inMemory();
     private final ReplicatedState state = ReplicatedState.open(storage);
@@ -28,8 +27,7 @@ class AlarmStoreTest {
     void withoutSpaceNothingThatAddsDataIsApplied() {
         assertThat(raise(FULL)).isEqualTo(new ApplyResult.Alarmed(List.of(FULL)));
         assertThat(apply(put())).isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
-        assertThat(apply(txn(DELETION, put())))
-                .isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
+        assertThat(apply(txn(DELETION, put()))).isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
         assertThat(apply(txn(DELETION, txn(DELETION, put()))))
                 .as("also deep inside")
                 .isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
@@ -48,19 +46,16 @@ class AlarmStoreTest {
         assertThat(apply(DELETION)).isEqualTo(refused);
         assertThat(state.apply(new Command.Compact(1), 1)).isEqualTo(refused);
         assertThat(state.apply(new Command.GrantLease(7, 10), 1)).isEqualTo(refused);
-        assertThat(state.apply(new Command.SetClusterVersion("3.4.0"), 1))
-                .isEqualTo(new ApplyResult.Done());
+        assertThat(state.apply(new Command.SetClusterVersion("3.4.0"), 1)).isEqualTo(new ApplyResult.Done());
     }
 
     @Test
     void anAlarmIsOnUntilItIsDisarmedAndNoLonger() {
         raise(FULL);
         raise(FULL);
-        assertThat(state.apply(new Command.DisarmAlarm(CORRUPTED), 1))
-                .isEqualTo(new ApplyResult.Alarmed(List.of()));
+        assertThat(state.apply(new Command.DisarmAlarm(CORRUPTED), 1)).isEqualTo(new ApplyResult.Alarmed(List.of()));
         assertThat(apply(put())).isInstanceOf(ApplyResult.Refused.class);
-        assertThat(state.apply(new Command.DisarmAlarm(FULL), 1))
-                .isEqualTo(new ApplyResult.Alarmed(List.of(FULL)));
+        assertThat(state.apply(new Command.DisarmAlarm(FULL), 1)).isEqualTo(new ApplyResult.Alarmed(List.of(FULL)));
         assertThat(apply(put())).isInstanceOf(ApplyResult.Kv.class);
     }
 
@@ -82,8 +77,7 @@ class AlarmStoreTest {
         storage.commit(SnapshotMetadata.ORIGIN);
         var reopened = ReplicatedState.open(storage);
         assertThat(reopened.alarms()).containsExactly(FULL, CORRUPTED);
-        assertThat(reopened.apply(new Command.Write(put()), 1))
-                .isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
+        assertThat(reopened.apply(new Command.Write(put()), 1)).isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
     }
 
     private ApplyResult raise(RaisedAlarm alarm) {

@@ -23,21 +23,19 @@ class AuthStoreTest {
         var user = names.get(random.nextInt(4));
         var role = names.get(random.nextInt(4));
         var range = new KeyRange(Bytes.utf8(user), Bytes.utf8(names.get(random.nextInt(4))));
-        var all =
-                List.of(
-                        new AccountChange.Enable(),
-                        new AccountChange.Disable(),
-                        new AccountChange.AddUser(user, role),
-                        new AccountChange.DeleteUser(user),
-                        new AccountChange.SetPassword(user, "hash"),
-                        new AccountChange.GrantRole(user, role),
-                        new AccountChange.GrantRole(user, user),
-                        new AccountChange.RevokeRole(user, role),
-                        new AccountChange.AddRole(role),
-                        new AccountChange.DeleteRole(role),
-                        new AccountChange.GrantPermission(
-                                role, new Permission(range, true, random.nextBoolean())),
-                        new AccountChange.RevokePermission(role, range));
+        var all = List.of(
+                new AccountChange.Enable(),
+                new AccountChange.Disable(),
+                new AccountChange.AddUser(user, role),
+                new AccountChange.DeleteUser(user),
+                new AccountChange.SetPassword(user, "hash"),
+                new AccountChange.GrantRole(user, role),
+                new AccountChange.GrantRole(user, user),
+                new AccountChange.RevokeRole(user, role),
+                new AccountChange.AddRole(role),
+                new AccountChange.DeleteRole(role),
+                new AccountChange.GrantPermission(role, new Permission(range, true, random.nextBoolean())),
+                new AccountChange.RevokePermission(role, range));
         return all.get(random.nextInt(all.size()));
     }
 
@@ -58,24 +56,21 @@ class AuthStoreTest {
         try (var storage = Storage.open(new DiskFolder(folder), "state.mv")) {
             var table = storage.table("accounts");
             var store = new AuthStore(table);
-            assertThat(store.checksum()).as("as members of earlier releases sum up").isZero();
+            assertThat(store.checksum())
+                    .as("as members of earlier releases sum up")
+                    .isZero();
             for (int i = 0; i < 3000; i++) {
                 var change = change(random);
                 var before = all(store);
-                var command =
-                        Command.sentBy(
-                                new AuthInfo(
-                                        List.of(AuthInfo.Method.values()).get(random.nextInt(6)),
-                                        "ann",
-                                        i),
-                                new Command.ChangeAccounts(change));
+                var command = Command.sentBy(
+                        new AuthInfo(List.of(AuthInfo.Method.values()).get(random.nextInt(6)), "ann", i),
+                        new Command.ChangeAccounts(change));
                 assertThat(CommandCodec.decode(CommandCodec.encode(id, command)).command())
                         .isEqualTo(command);
                 store.apply(change).ifPresent(_ -> assertThat(all(store)).isEqualTo(before));
                 assertThat(all(new AuthStore(table))).isEqualTo(all(store));
-                assertThat(
-                                !store.current().enabled()
-                                        || store.current().user("root").orElseThrow().isRoot())
+                assertThat(!store.current().enabled()
+                                || store.current().user("root").orElseThrow().isRoot())
                         .isTrue();
             }
         }

@@ -76,9 +76,7 @@ class StateHashesTest {
     void v2KeysCount() {
         var one = new Command.V2(new V2Command.Set("/a", V2Command.Content.file("1")));
         var two = new Command.V2(new V2Command.Set("/a", V2Command.Content.file("2")));
-        assertThat(all(one).checkpoint())
-                .isEqualTo(all(one).checkpoint())
-                .isNotEqualTo(all(two).checkpoint());
+        assertThat(all(one).checkpoint()).isEqualTo(all(one).checkpoint()).isNotEqualTo(all(two).checkpoint());
     }
 
     @Test
@@ -106,7 +104,9 @@ class StateHashesTest {
         var parts = new ArrayList<RevisionSpan.Hash>();
         long next = 0;
         do {
-            var part = hashes(state, next, 10L * RevisionSpan.VERSION_BYTES).versions().getFirst();
+            var part = hashes(state, next, 10L * RevisionSpan.VERSION_BYTES)
+                    .versions()
+                    .getFirst();
             parts.add(part);
             next = part.next();
         } while (next != 0);

@@ -94,16 +94,12 @@ class LeaseStoreTest {
     @Test
     void anUnknownLeaseIsRefusedAndSoIsOneThatExists() {
         var put = new Operation.Put(Bytes.utf8("k"), Bytes.EMPTY, 9, false, false, false);
-        assertThat(apply(new Command.Write(put)))
-                .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_NOT_FOUND));
-        assertThat(apply(new Command.RevokeLease(9)))
-                .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_NOT_FOUND));
-        assertThat(apply(new Command.GrantLease(7, 5)))
-                .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_EXISTS));
+        assertThat(apply(new Command.Write(put))).isEqualTo(new ApplyResult.Refused(Rejection.LEASE_NOT_FOUND));
+        assertThat(apply(new Command.RevokeLease(9))).isEqualTo(new ApplyResult.Refused(Rejection.LEASE_NOT_FOUND));
+        assertThat(apply(new Command.GrantLease(7, 5))).isEqualTo(new ApplyResult.Refused(Rejection.LEASE_EXISTS));
         assertThat(apply(new Command.GrantLease(9, LeaseStore.MAX_TTL_SECONDS + 1)))
                 .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_TTL_TOO_LARGE));
-        assertThat(apply(new Command.GrantLease(0, 5)))
-                .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_NOT_FOUND));
+        assertThat(apply(new Command.GrantLease(0, 5))).isEqualTo(new ApplyResult.Refused(Rejection.LEASE_NOT_FOUND));
     }
 
     @Test
@@ -181,8 +177,7 @@ class LeaseStoreTest {
     private List<String> keys(long revision) {
         var everything = new KeyRange(Bytes.wrap(new byte[] {0}), Bytes.wrap(new byte[] {0}));
         var all = RangeOptions.ALL;
-        var options =
-                new RangeOptions(revision, 0, all.order(), all.target(), true, false, 0, 0, 0, 0);
+        var options = new RangeOptions(revision, 0, all.order(), all.target(), true, false, 0, 0, 0, 0);
         var range = new Operation.Range(everything, options);
         var answer = (KvResponse.Success) state.kv().range(range);
         return ((KvResult.Ranged) answer.result())

@@ -15,7 +15,8 @@ class CompactionStepTest {
     private static final long STEP = 4 << 20;
     private static final long PAGE = 64 << 10;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** Each removed version shares a page with two kept ones, so the page is rewritten. */
     @Test
@@ -34,8 +35,7 @@ class CompactionStepTest {
                 store.publish();
                 most = Math.max(most, storage.uncommittedBytes() - before);
             }
-            assertThat(most)
-                    .isBetween(STEP, STEP + PAGE); // A limit by count alone would allow 50% more.
+            assertThat(most).isBetween(STEP, STEP + PAGE); // A limit by count alone would allow 50% more.
         }
     }
 

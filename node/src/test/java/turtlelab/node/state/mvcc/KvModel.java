@@ -49,7 +49,7 @@ final class KvModel {
             var holds = txn.compares().stream().allMatch(compare -> holds(compare, before));
             var branch = holds ? txn.success() : txn.failure();
             for (var each : branch) {
-                if (each instanceof Operation.Range(_, var options) && options.revision() > 0) {
+                if (each instanceof Operation.Range(var _, var options) && options.revision() > 0) {
                     var rejection = rejection(options.revision());
                     if (rejection.isPresent()) {
                         return new KvResponse.Refused(rejection.get());
@@ -60,7 +60,7 @@ final class KvModel {
             work.end();
             return new KvResponse.Success(new KvResult.TxnDone(holds, answers, revision()));
         }
-        if (operation instanceof Operation.Range(_, var options)) {
+        if (operation instanceof Operation.Range(var _, var options)) {
             var rejection = rejection(options.revision());
             if (rejection.isPresent()) {
                 return new KvResponse.Refused(rejection.get());
@@ -75,13 +75,13 @@ final class KvModel {
         if (requested > revision()) {
             return Optional.of(Rejection.FUTURE_REVISION);
         }
-        return requested > 0 && requested < compacted
-                ? Optional.of(Rejection.COMPACTED)
-                : Optional.empty();
+        return requested > 0 && requested < compacted ? Optional.of(Rejection.COMPACTED) : Optional.empty();
     }
 
     private static boolean holds(Compare compare, Map<Bytes, KeyValue> now) {
-        var found = now.values().stream().filter(kv -> compare.range().contains(kv.key())).toList();
+        var found = now.values().stream()
+                .filter(kv -> compare.range().contains(kv.key()))
+                .toList();
         if (found.isEmpty()) {
             return !(compare.operand() instanceof Compare.Operand.Value)
                     && holds(compare, new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0, 0));
@@ -90,15 +90,13 @@ final class KvModel {
     }
 
     private static boolean holds(Compare compare, KeyValue kv) {
-        var order =
-                switch (compare.operand()) {
-                    case Compare.Operand.Version(var n) -> Long.compare(kv.version(), n);
-                    case Compare.Operand.CreateRevision(var n) ->
-                            Long.compare(kv.createRevision(), n);
-                    case Compare.Operand.ModRevision(var n) -> Long.compare(kv.modRevision(), n);
-                    case Compare.Operand.Value(var value) -> kv.value().compareTo(value);
-                    case Compare.Operand.Lease(var n) -> Long.compare(kv.lease(), n);
-                };
+        var order = switch (compare.operand()) {
+            case Compare.Operand.Version(var n) -> Long.compare(kv.version(), n);
+            case Compare.Operand.CreateRevision(var n) -> Long.compare(kv.createRevision(), n);
+            case Compare.Operand.ModRevision(var n) -> Long.compare(kv.modRevision(), n);
+            case Compare.Operand.Value(var value) -> kv.value().compareTo(value);
+            case Compare.Operand.Lease(var n) -> Long.compare(kv.lease(), n);
+        };
         return switch (compare.relation()) {
             case EQUAL -> order == 0;
             case NOT_EQUAL -> order != 0;
@@ -142,33 +140,25 @@ final class KvModel {
         private KeyValue next(Operation.Put put, @Nullable KeyValue old) {
             return old == null
                     ? new KeyValue(put.key(), put.value(), main, main, 1, 0)
-                    : new KeyValue(
-                            put.key(),
-                            put.value(),
-                            old.createRevision(),
-                            main,
-                            old.version() + 1,
-                            0);
+                    : new KeyValue(put.key(), put.value(), old.createRevision(), main, old.version() + 1, 0);
         }
 
         private KvResult delete(KeyRange range, boolean prevKv) {
-            var doomed = after.values().stream().filter(kv -> range.contains(kv.key())).toList();
+            var doomed = after.values().stream()
+                    .filter(kv -> range.contains(kv.key()))
+                    .toList();
             doomed.forEach(kv -> after.remove(kv.key()));
             changed |= !doomed.isEmpty();
-            return new KvResult.Deleted(
-                    doomed.size(), prevKv ? doomed : List.of(), changed ? main : main - 1);
+            return new KvResult.Deleted(doomed.size(), prevKv ? doomed : List.of(), changed ? main : main - 1);
         }
 
         private KvResult range(KeyRange range, RangeOptions options) {
-            var requested =
-                    options.revision() <= 0
-                            ? after
-                            : history.floorEntry(options.revision()).getValue();
-            var matches =
-                    new ArrayList<>(
-                            requested.values().stream()
-                                    .filter(kv -> range.contains(kv.key()))
-                                    .toList());
+            var requested = options.revision() <= 0
+                    ? after
+                    : history.floorEntry(options.revision()).getValue();
+            var matches = new ArrayList<>(requested.values().stream()
+                    .filter(kv -> range.contains(kv.key()))
+                    .toList());
             var count = matches.size();
             var now = changed ? main : main - 1;
             if (options.countOnly()) {
@@ -176,39 +166,27 @@ final class KvModel {
             }
             matches.removeIf(kv -> options.minMod() != 0 && kv.modRevision() < options.minMod());
             matches.removeIf(kv -> options.maxMod() != 0 && kv.modRevision() > options.maxMod());
-            matches.removeIf(
-                    kv -> options.minCreate() != 0 && kv.createRevision() < options.minCreate());
-            matches.removeIf(
-                    kv -> options.maxCreate() != 0 && kv.createRevision() > options.maxCreate());
+            matches.removeIf(kv -> options.minCreate() != 0 && kv.createRevision() < options.minCreate());
+            matches.removeIf(kv -> options.maxCreate() != 0 && kv.createRevision() > options.maxCreate());
             matches.sort(comparator(options));
             var more = options.limit() > 0 && matches.size() > options.limit();
             var shown = more ? matches.subList(0, (int) options.limit()) : matches;
             return new KvResult.Ranged(
-                    shown.stream().map(kv -> options.keysOnly() ? bare(kv) : kv).toList(),
-                    count,
-                    more,
-                    now);
+                    shown.stream().map(kv -> options.keysOnly() ? bare(kv) : kv).toList(), count, more, now);
         }
 
         private static KeyValue bare(KeyValue kv) {
-            return new KeyValue(
-                    kv.key(),
-                    Bytes.EMPTY,
-                    kv.createRevision(),
-                    kv.modRevision(),
-                    kv.version(),
-                    kv.lease());
+            return new KeyValue(kv.key(), Bytes.EMPTY, kv.createRevision(), kv.modRevision(), kv.version(), kv.lease());
         }
 
         private static Comparator<KeyValue> comparator(RangeOptions options) {
-            Comparator<KeyValue> order =
-                    switch (options.target()) {
-                        case KEY -> Comparator.comparing(KeyValue::key);
-                        case VERSION -> Comparator.comparingLong(KeyValue::version);
-                        case CREATE -> Comparator.comparingLong(KeyValue::createRevision);
-                        case MOD -> Comparator.comparingLong(KeyValue::modRevision);
-                        case VALUE -> Comparator.comparing(KeyValue::value);
-                    };
+            Comparator<KeyValue> order = switch (options.target()) {
+                case KEY -> Comparator.comparing(KeyValue::key);
+                case VERSION -> Comparator.comparingLong(KeyValue::version);
+                case CREATE -> Comparator.comparingLong(KeyValue::createRevision);
+                case MOD -> Comparator.comparingLong(KeyValue::modRevision);
+                case VALUE -> Comparator.comparing(KeyValue::value);
+            };
             var descending = options.order() == RangeOptions.SortOrder.DESCENDING;
             return (descending ? order.reversed() : order).thenComparing(KeyValue::key);
         }

@@ -54,16 +54,11 @@ class KvModelTest {
 
     private static Operation operation(Random random, long revision, boolean mayNest) {
         return switch (random.nextInt(mayNest ? 5 : 3)) {
-            case 0 ->
-                    new Operation.Put(
-                            key(random), key(random), 0, random.nextBoolean(), false, false);
+            case 0 -> new Operation.Put(key(random), key(random), 0, random.nextBoolean(), false, false);
             case 1 -> new Operation.Delete(range(random), random.nextBoolean());
             case 2 -> new Operation.Range(range(random), options(random, revision));
             default ->
-                    new Operation.Txn(
-                            compares(random, revision),
-                            branch(random, revision),
-                            branch(random, revision));
+                new Operation.Txn(compares(random, revision), branch(random, revision), branch(random, revision));
         };
     }
 
@@ -79,18 +74,15 @@ class KvModelTest {
         var compares = new ArrayList<Compare>();
         for (int i = random.nextInt(3); i > 0; i--) {
             var number = revision - random.nextInt(20);
-            var operand =
-                    switch (random.nextInt(5)) {
-                        case 0 -> new Compare.Operand.Version(random.nextInt(4));
-                        case 1 -> new Compare.Operand.CreateRevision(number);
-                        case 2 -> new Compare.Operand.ModRevision(number);
-                        case 3 -> new Compare.Operand.Value(key(random));
-                        default -> new Compare.Operand.Lease(random.nextInt(2));
-                    };
+            var operand = switch (random.nextInt(5)) {
+                case 0 -> new Compare.Operand.Version(random.nextInt(4));
+                case 1 -> new Compare.Operand.CreateRevision(number);
+                case 2 -> new Compare.Operand.ModRevision(number);
+                case 3 -> new Compare.Operand.Value(key(random));
+                default -> new Compare.Operand.Lease(random.nextInt(2));
+            };
             var relations = Compare.Relation.values();
-            compares.add(
-                    new Compare(
-                            range(random), relations[random.nextInt(relations.length)], operand));
+            compares.add(new Compare(range(random), relations[random.nextInt(relations.length)], operand));
         }
         return compares;
     }

@@ -44,7 +44,8 @@ final class KvScript {
 
     private String execute(String command) {
         var answers = new ArrayList<String>();
-        var lines = new ArrayList<>(command.lines().filter(line -> !line.startsWith("#")).toList());
+        var lines = new ArrayList<>(
+                command.lines().filter(line -> !line.startsWith("#")).toList());
         while (!lines.isEmpty()) {
             answers.add(once(lines));
             store.publish();
@@ -83,10 +84,7 @@ final class KvScript {
     }
 
     private String response(Operation operation) {
-        var response =
-                operation instanceof Operation.Range range
-                        ? store.view().range(range)
-                        : store.apply(operation);
+        var response = operation instanceof Operation.Range range ? store.view().range(range) : store.apply(operation);
         return switch (response) {
             case KvResponse.Refused(var rejection) -> rejection.toString();
             case KvResponse.Success(var result) -> render(result, "");
@@ -107,10 +105,7 @@ final class KvScript {
                 previous.forEach(each -> lines.add(indent + "  was " + render(each)));
             }
             case KvResult.Ranged(var found, var count, var more, var revision) -> {
-                lines.add(
-                        indent
-                                + ("found " + count + (more ? " and more" : ""))
-                                + (", revision " + revision));
+                lines.add(indent + ("found " + count + (more ? " and more" : "")) + (", revision " + revision));
                 found.forEach(each -> lines.add(indent + "  " + render(each)));
             }
             case KvResult.TxnDone(var succeeded, var answers, var revision) -> {
@@ -146,13 +141,13 @@ final class KvScript {
         var range = new KeyRange(key, tokens.size() > 1 ? end(tokens.get(1)) : Bytes.EMPTY);
         return switch (verb) {
             case "put" ->
-                    new Operation.Put(
-                            key,
-                            tokens.size() > 1 ? bytes(tokens.get(1)) : Bytes.EMPTY,
-                            number(options, "lease"),
-                            options.containsKey("prev"),
-                            options.containsKey("ignore-value"),
-                            options.containsKey("ignore-lease"));
+                new Operation.Put(
+                        key,
+                        tokens.size() > 1 ? bytes(tokens.get(1)) : Bytes.EMPTY,
+                        number(options, "lease"),
+                        options.containsKey("prev"),
+                        options.containsKey("ignore-value"),
+                        options.containsKey("ignore-lease"));
             case "del" -> new Operation.Delete(range, options.containsKey("prev"));
             case "get" -> new Operation.Range(range, rangeOptions(options));
             default -> throw new IllegalArgumentException(verb);
@@ -186,34 +181,29 @@ final class KvScript {
         var size = tokens.size();
         var key = bytes(tokens.get(1));
         var range = new KeyRange(key, size == 5 ? end(tokens.get(2)) : Bytes.EMPTY);
-        var relation =
-                switch (tokens.get(size - 2)) {
-                    case "=" -> Compare.Relation.EQUAL;
-                    case "!=" -> Compare.Relation.NOT_EQUAL;
-                    case ">" -> Compare.Relation.GREATER;
-                    case "<" -> Compare.Relation.LESS;
-                    default -> throw new IllegalArgumentException(tokens.toString());
-                };
+        var relation = switch (tokens.get(size - 2)) {
+            case "=" -> Compare.Relation.EQUAL;
+            case "!=" -> Compare.Relation.NOT_EQUAL;
+            case ">" -> Compare.Relation.GREATER;
+            case "<" -> Compare.Relation.LESS;
+            default -> throw new IllegalArgumentException(tokens.toString());
+        };
         var value = tokens.getLast();
-        var operand =
-                switch (tokens.getFirst()) {
-                    case "version" -> new Compare.Operand.Version(Long.parseLong(value));
-                    case "create" -> new Compare.Operand.CreateRevision(Long.parseLong(value));
-                    case "mod" -> new Compare.Operand.ModRevision(Long.parseLong(value));
-                    case "lease" -> new Compare.Operand.Lease(Long.parseLong(value));
-                    case "value" -> new Compare.Operand.Value(bytes(value));
-                    default -> throw new IllegalArgumentException(tokens.toString());
-                };
+        var operand = switch (tokens.getFirst()) {
+            case "version" -> new Compare.Operand.Version(Long.parseLong(value));
+            case "create" -> new Compare.Operand.CreateRevision(Long.parseLong(value));
+            case "mod" -> new Compare.Operand.ModRevision(Long.parseLong(value));
+            case "lease" -> new Compare.Operand.Lease(Long.parseLong(value));
+            case "value" -> new Compare.Operand.Value(bytes(value));
+            default -> throw new IllegalArgumentException(tokens.toString());
+        };
         return new Compare(range, relation, operand);
     }
 
     private static RangeOptions rangeOptions(Map<String, String> options) {
-        var order =
-                options.containsKey("desc")
-                        ? RangeOptions.SortOrder.DESCENDING
-                        : options.containsKey("asc")
-                                ? RangeOptions.SortOrder.ASCENDING
-                                : RangeOptions.SortOrder.NONE;
+        var order = options.containsKey("desc")
+                ? RangeOptions.SortOrder.DESCENDING
+                : options.containsKey("asc") ? RangeOptions.SortOrder.ASCENDING : RangeOptions.SortOrder.NONE;
         return new RangeOptions(
                 number(options, "rev"),
                 number(options, "limit"),
@@ -230,24 +220,15 @@ final class KvScript {
     /** Removes the options from the tokens. */
     private static Map<String, String> options(List<String> tokens) {
         var options = new TreeMap<String, String>();
-        var known =
-                List.of(
-                        "prev",
-                        "ignore-value",
-                        "ignore-lease",
-                        "desc",
-                        "asc",
-                        "keys-only",
-                        "count-only");
-        tokens.removeIf(
-                token -> {
-                    var parts = token.split("=", 2);
-                    var option = known.contains(token) || parts.length == 2;
-                    if (option) {
-                        options.put(parts[0], parts[parts.length - 1]);
-                    }
-                    return option;
-                });
+        var known = List.of("prev", "ignore-value", "ignore-lease", "desc", "asc", "keys-only", "count-only");
+        tokens.removeIf(token -> {
+            var parts = token.split("=", 2);
+            var option = known.contains(token) || parts.length == 2;
+            if (option) {
+                options.put(parts[0], parts[parts.length - 1]);
+            }
+            return option;
+        });
         return options;
     }
 

@@ -23,8 +23,7 @@ class KvScriptTest {
         try (var files = Files.list(folder)) {
             var scripts = List.copyOf(files.sorted().toList());
             assertThat(scripts).hasSizeGreaterThan(5);
-            return scripts.stream()
-                    .map(file -> DynamicTest.dynamicTest(nameOf(file), () -> check(file)));
+            return scripts.stream().map(file -> DynamicTest.dynamicTest(nameOf(file), () -> check(file)));
         }
     }
 

@@ -55,7 +55,10 @@ class KvStoreTest {
         put(store, "a", "old");
         store.publish();
         put(store, "a", "new");
-        assertThat(read(store, KeyRange.single(Bytes.utf8("a"))).keyValues().getFirst().value())
+        assertThat(read(store, KeyRange.single(Bytes.utf8("a")))
+                        .keyValues()
+                        .getFirst()
+                        .value())
                 .isEqualTo(Bytes.utf8("old"));
     }
 
@@ -72,8 +75,7 @@ class KvStoreTest {
         var reopened = KvStore.open(storage);
         var found = read(reopened, ALL);
         assertThat(found.count()).isEqualTo(expected.size());
-        assertThat(found.keyValues().stream().map(KeyValue::key).toList())
-                .isEqualTo(List.copyOf(expected.keySet()));
+        assertThat(found.keyValues().stream().map(KeyValue::key).toList()).isEqualTo(List.copyOf(expected.keySet()));
         assertThat(found.keyValues().stream().map(KeyValue::modRevision).toList())
                 .isEqualTo(List.copyOf(expected.values()));
         assertThat(reopened.revision()).isEqualTo(store.revision());
@@ -110,8 +112,7 @@ class KvStoreTest {
         }
         storage.table("kv.revisions").clear();
         var first = KeyRange.single(Bytes.utf8("k0"));
-        assertThatThrownBy(() -> store.apply(new Operation.Delete(first, true)))
-                .isInstanceOf(RuntimeException.class);
+        assertThatThrownBy(() -> store.apply(new Operation.Delete(first, true))).isInstanceOf(RuntimeException.class);
         assertThat(store.apply(new Operation.Delete(first, true), ResponseBudget.NO_RESPONSE))
                 .isEqualTo(new KvResponse.Success(new KvResult.Deleted(1, List.of(), 12)));
         assertThat(store.apply(new Operation.Delete(ALL, false)))
@@ -202,7 +203,8 @@ class KvStoreTest {
             }
             stop.set(true);
             for (var reader : readers) {
-                assertThat(reader.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)).isPositive();
+                assertThat(reader.get(TestTimeouts.seconds(20), TimeUnit.SECONDS))
+                        .isPositive();
             }
         }
     }
@@ -213,24 +215,13 @@ class KvStoreTest {
         do {
             assertThat(read(store, ALL).keyValues()).hasSize(50);
             var asked = Math.max(ALL_ARE_THERE, view.revision() - 3);
-            var options =
-                    new RangeOptions(
-                            asked,
-                            0,
-                            RangeOptions.SortOrder.NONE,
-                            RangeOptions.SortTarget.KEY,
-                            false,
-                            false,
-                            0,
-                            0,
-                            0,
-                            0);
+            var options = new RangeOptions(
+                    asked, 0, RangeOptions.SortOrder.NONE, RangeOptions.SortTarget.KEY, false, false, 0, 0, 0, 0);
             switch (view.range(new Operation.Range(ALL, options))) {
-                case KvResponse.Success(KvResult.Ranged(var found, _, _, _)) ->
-                        assertThat(found).hasSize(50);
+                case KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _)) ->
+                    assertThat(found).hasSize(50);
                 case KvResponse.Success _ -> throw new AssertionError("not a range");
-                case KvResponse.Refused(var rejection) ->
-                        assertThat(rejection).isEqualTo(Rejection.COMPACTED);
+                case KvResponse.Refused(var rejection) -> assertThat(rejection).isEqualTo(Rejection.COMPACTED);
             }
             reads++;
         } while (!stop.get());

@@ -28,38 +28,28 @@ class LargeRangeReadsTest {
     private static final int KEYS = 120_000;
     private static final int VALUE_BYTES = 300;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final AtomicLong reads = new AtomicLong();
 
     @Test
     void itTakesFarFewerReadsThanItHasKeys() throws IOException {
-        try (var storage =
-                Storage.open(new CountingFolder(new DiskFolder(folder), reads), "state.mv")) {
+        try (var storage = Storage.open(new CountingFolder(new DiskFolder(folder), reads), "state.mv")) {
             var store = KvStore.open(storage);
-            var numbers =
-                    IntStream.range(0, KEYS)
-                            .boxed()
-                            .collect(Collectors.toCollection(ArrayList::new));
+            var numbers = IntStream.range(0, KEYS).boxed().collect(Collectors.toCollection(ArrayList::new));
             Collections.shuffle(numbers, new Random(1));
             for (int i = 0; i < KEYS; i++) {
                 var key = Bytes.of(numbers.get(i));
-                store.apply(
-                        new Operation.Put(
-                                key,
-                                Bytes.wrap(Arrays.copyOf(key.raw(), VALUE_BYTES)),
-                                0,
-                                false,
-                                false,
-                                false));
+                store.apply(new Operation.Put(
+                        key, Bytes.wrap(Arrays.copyOf(key.raw(), VALUE_BYTES)), 0, false, false, false));
                 if (i % 10_000 == 9_999) {
                     storage.commit(SnapshotMetadata.ORIGIN);
                 }
             }
             store.publish();
             reads.set(0);
-            var all =
-                    new Operation.Range(
-                            new KeyRange(Bytes.of(0), Bytes.of(KEYS)), RangeOptions.asOf(0));
+            var all = new Operation.Range(new KeyRange(Bytes.of(0), Bytes.of(KEYS)), RangeOptions.asOf(0));
             try (var scan = (RangeScan.Open) store.view().scan(all, ResponseBudget.UNLIMITED)) {
                 long next = 0;
                 for (var found : scan) {

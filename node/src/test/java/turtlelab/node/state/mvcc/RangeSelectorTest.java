@@ -23,18 +23,19 @@ class RangeSelectorTest {
     private static final int RANGES = 400;
     private static final int KEYS = 150;
 
-    private final KvStore store =
-            KvStore.open(
-                    Storage.inMemory(),
-                    KvStore.LeaseTracker.NONE,
-                    new KvStore.Limits(PartialFlush.NONE, RESPONSE_BYTES, KeyAllocator.HEAP));
+    private final KvStore store = KvStore.open(
+            Storage.inMemory(),
+            KvStore.LeaseTracker.NONE,
+            new KvStore.Limits(PartialFlush.NONE, RESPONSE_BYTES, KeyAllocator.HEAP));
     private final KvModel model = new KvModel();
 
     @ParameterizedTest
     @EnumSource(SortTarget.class)
     void aLimitedRangeOfManyKeysIsReturnedForEverySortTarget(SortTarget target) {
         for (int i = 0; i < KEYS; i++) {
-            put("k%03d".formatted(i * 7 % KEYS), "v%03d".formatted(i * 11 % KEYS).repeat(500));
+            put(
+                    "k%03d".formatted(i * 7 % KEYS),
+                    "v%03d".formatted(i * 11 % KEYS).repeat(500));
         }
         for (var order : SortOrder.values()) {
             assertSame(new RangeOptions(0, 10, order, target, false, false, 0, 0, 0, 0));
@@ -106,9 +107,11 @@ class RangeSelectorTest {
     }
 
     private static boolean isLarge(KvResponse response) {
-        return response instanceof KvResponse.Success(KvResult.Ranged(var given, _, _, _))
+        return response instanceof KvResponse.Success(KvResult.Ranged(var given, var _, var _, var _))
                 && given.stream()
-                                .mapToLong(it -> OVERHEAD + it.key().length() + it.value().length())
+                                .mapToLong(it -> OVERHEAD
+                                        + it.key().length()
+                                        + it.value().length())
                                 .sum()
                         >= RESPONSE_BYTES;
     }

@@ -59,9 +59,7 @@ class ResponseLimitTest {
     /** As on every member but the proposer, and on all members during log replay. */
     @Test
     void aWriteWithoutAWaitingClientSkipsReadsAndHasTheSameEffect() {
-        var mixed =
-                List.<Operation>of(
-                        read(0), put("k00", true), new Operation.Delete(MOST, true), keep("k1"));
+        var mixed = List.<Operation>of(read(0), put("k00", true), new Operation.Delete(MOST, true), keep("k1"));
         var txn = new Operation.Txn(List.of(), mixed, List.of());
         both(put("k1", false));
         assertThat(bounded.apply(txn, ResponseBudget.NO_RESPONSE))
@@ -100,21 +98,11 @@ class ResponseLimitTest {
 
     private static RangeOptions limited(long limit) {
         return new RangeOptions(
-                0,
-                limit,
-                RangeOptions.SortOrder.NONE,
-                RangeOptions.SortTarget.KEY,
-                false,
-                false,
-                0,
-                0,
-                0,
-                0);
+                0, limit, RangeOptions.SortOrder.NONE, RangeOptions.SortTarget.KEY, false, false, 0, 0, 0, 0);
     }
 
     private static Operation.Put put(String key, boolean prevKv) {
-        return new Operation.Put(
-                Bytes.utf8(key), Bytes.utf8("v".repeat(1000)), 0, prevKv, false, false);
+        return new Operation.Put(Bytes.utf8(key), Bytes.utf8("v".repeat(1000)), 0, prevKv, false, false);
     }
 
     private static Operation.Put keep(String key) {

@@ -100,12 +100,11 @@ class ChunkFileTest {
         file.commit();
         file.sync();
         var failures = new AtomicInteger();
-        disk.setFaults(
-                next -> {
-                    if (next.startsWith(operation) && failures.getAndIncrement() == 0) {
-                        throw new IOException("Input/output error");
-                    }
-                });
+        disk.setFaults(next -> {
+            if (next.startsWith(operation) && failures.getAndIncrement() == 0) {
+                throw new IOException("Input/output error");
+            }
+        });
         store.openMap("t").put("a", "b");
         assertThatThrownBy(this::commitAndSync).hasMessageContaining("Input/output error");
         assertThatThrownBy(() -> file.sync()).isInstanceOf(MVStoreException.class);
@@ -125,7 +124,10 @@ class ChunkFileTest {
         var name = folder.resolve(FILE);
         var random = new SplittableRandom(1);
         for (int life = 0; life < 20; life++) {
-            var old = new MVStore.Builder().fileName(name.toString()).autoCommitDisabled().open();
+            var old = new MVStore.Builder()
+                    .fileName(name.toString())
+                    .autoCommitDisabled()
+                    .open();
             old.setRetentionTime(0);
             for (int i = 0; i < 30; i++) {
                 old.openMap("t").put("k" + random.nextInt(100), "x".repeat(random.nextInt(2_000)));

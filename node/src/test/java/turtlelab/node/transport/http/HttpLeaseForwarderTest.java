@@ -31,20 +31,11 @@ import turtlelab.node.tls.PortTls;
 class HttpLeaseForwarderTest {
     private final FakeReplica replica = new FakeReplica();
     private final Lessor lessor = StandaloneLessor.of(replica);
-    private final HttpLeaseForwarder calls =
-            new HttpLeaseForwarder(PortTls.NONE, Duration.ofSeconds(30));
-    private final Javalin server =
-            Javalin.create(
-                    config -> {
-                        config.startup.showJavalinBanner = false;
-                        new PeerRoutes(
-                                        replica,
-                                        new FakeMembers(replica),
-                                        lessor,
-                                        TimeSource.SYSTEM,
-                                        ServerInfo.DEFAULT)
-                                .addTo(config);
-                    });
+    private final HttpLeaseForwarder calls = new HttpLeaseForwarder(PortTls.NONE, Duration.ofSeconds(30));
+    private final Javalin server = Javalin.create(config -> {
+        config.startup.showJavalinBanner = false;
+        new PeerRoutes(replica, new FakeMembers(replica), lessor, TimeSource.SYSTEM, ServerInfo.DEFAULT).addTo(config);
+    });
 
     @BeforeEach
     void open() {
@@ -74,18 +65,16 @@ class HttpLeaseForwarderTest {
             replica.execute(new Command.Write(put)).join();
         }
         assertThat(timeToLive(new TimeToLiveRequest(7, true)))
-                .isInstanceOfSatisfying(
-                        LeaseResult.Alive.class,
-                        answer -> {
-                            assertThat(answer.keys()).isEqualTo(keys);
-                            assertThat(answer.ttlSeconds()).isBetween(50L, 60L);
-                            assertThat(answer.grantedSeconds()).isEqualTo(60);
-                        });
+                .isInstanceOfSatisfying(LeaseResult.Alive.class, answer -> {
+                    assertThat(answer.keys()).isEqualTo(keys);
+                    assertThat(answer.ttlSeconds()).isBetween(50L, 60L);
+                    assertThat(answer.grantedSeconds()).isEqualTo(60);
+                });
         assertThat(timeToLive(new TimeToLiveRequest(7, false)))
                 .isInstanceOfSatisfying(
-                        LeaseResult.Alive.class, answer -> assertThat(answer.keys()).isEmpty());
-        assertThat(timeToLive(new TimeToLiveRequest(8, true)))
-                .isEqualTo(new LeaseResult.NotFound());
+                        LeaseResult.Alive.class,
+                        answer -> assertThat(answer.keys()).isEmpty());
+        assertThat(timeToLive(new TimeToLiveRequest(8, true))).isEqualTo(new LeaseResult.NotFound());
     }
 
     @Test
@@ -93,7 +82,8 @@ class HttpLeaseForwarderTest {
         lessor.grant(7, 60, AuthInfo.ANONYMOUS).join();
         lessor.roleChanged(new RoleChange(RaftRole.FOLLOWER, 3, MemberId.NONE));
         assertThat(calls.keepAlive(leader(), List.of(7L)).join()).isEmpty();
-        assertThat(calls.timeToLive(leader(), new TimeToLiveRequest(7, true)).join()).isEmpty();
+        assertThat(calls.timeToLive(leader(), new TimeToLiveRequest(7, true)).join())
+                .isEmpty();
     }
 
     @Test

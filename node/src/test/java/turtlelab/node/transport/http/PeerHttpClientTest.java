@@ -33,26 +33,17 @@ import turtlelab.node.tls.PortTls;
 final class PeerHttpClientTest {
     private final FakeReplica replica = new FakeReplica();
     private final PeerHttpClient calls = new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30));
-    private final MemberService members =
-            new ReplicatedMembers(
-                    replica,
-                    new ReplicatedMembers.Dependencies(
-                            _ -> Optional.of(Duration.ofMinutes(1)), calls, TimeSource.SYSTEM),
-                    true,
-                    1);
-    private final Javalin server =
-            Javalin.create(
-                    config -> {
-                        config.startup.showJavalinBanner = false;
-                        config.routes.before(_ -> stayBusy());
-                        new PeerRoutes(
-                                        replica,
-                                        members,
-                                        StandaloneLessor.of(replica),
-                                        TimeSource.SYSTEM,
-                                        ServerInfo.DEFAULT)
-                                .addTo(config);
-                    });
+    private final MemberService members = new ReplicatedMembers(
+            replica,
+            new ReplicatedMembers.Dependencies(_ -> Optional.of(Duration.ofMinutes(1)), calls, TimeSource.SYSTEM),
+            true,
+            1);
+    private final Javalin server = Javalin.create(config -> {
+        config.startup.showJavalinBanner = false;
+        config.routes.before(_ -> stayBusy());
+        new PeerRoutes(replica, members, StandaloneLessor.of(replica), TimeSource.SYSTEM, ServerInfo.DEFAULT)
+                .addTo(config);
+    });
 
     private volatile Duration busyFor = Duration.ZERO;
 
@@ -73,16 +64,17 @@ final class PeerHttpClientTest {
     @Test
     void theClusterIsSeenAsTheMemberSeesIt() {
         members.add(List.of("http://h:1"), true).join();
-        var clusterInfo =
-                calls.fetchFirst(List.of(HttpUrl.parse("http://127.8.40.1:1"), url()))
-                        .orElseThrow();
+        var clusterInfo = calls.fetchFirst(List.of(HttpUrl.parse("http://127.8.40.1:1"), url()))
+                .orElseThrow();
         assertThat(clusterInfo.cluster()).isEqualTo(FakeReplica.CLUSTER);
-        assertThat(clusterInfo.members()).containsExactlyElementsOf(members.list().list());
+        assertThat(clusterInfo.members())
+                .containsExactlyElementsOf(members.list().list());
     }
 
     @Test
     void unreachablePeersGiveNoClusterInfo() {
-        assertThat(calls.fetchFirst(List.of(HttpUrl.parse("http://127.8.40.1:1")))).isEmpty();
+        assertThat(calls.fetchFirst(List.of(HttpUrl.parse("http://127.8.40.1:1"))))
+                .isEmpty();
         assertThat(calls.fetchFirst(List.of())).isEmpty();
     }
 
@@ -97,8 +89,7 @@ final class PeerHttpClientTest {
     void theFirstResponseIsUsedWhileAnotherPeerHangs() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.8.40.1"))) {
             var other = HttpUrl.parse("http://127.8.40.1:" + silent.getLocalPort());
-            assertThat(calls.fetchFirst(List.of(url())))
-                    .isPresent(); // The first request is slower.
+            assertThat(calls.fetchFirst(List.of(url()))).isPresent(); // The first request is slower.
             assertThat(supplyAsync(() -> calls.fetchFirst(List.of(other, url()))))
                     .succeedsWithin(TestTimeouts.ofSeconds(6))
                     .matches(Optional::isPresent);

@@ -22,8 +22,7 @@ class StateHashCodecTest {
 
     @Test
     void aResponseIsParsedOnlyFromTheExpectedMember() {
-        var versions =
-                List.of(new RevisionSpan.Hash(-5, 1L << 50, -1), new RevisionSpan.Hash(5, 0, 9));
+        var versions = List.of(new RevisionSpan.Hash(-5, 1L << 50, -1), new RevisionSpan.Hash(5, 0, 9));
         var stateHashes = new StateHashes(Integer.MIN_VALUE, versions);
         var text = StateHashCodec.write(MEMBER, stateHashes) + "\n";
         assertThat(StateHashCodec.read(MEMBER, text)).contains(stateHashes);

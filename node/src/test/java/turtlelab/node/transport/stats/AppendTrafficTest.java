@@ -117,8 +117,7 @@ final class AppendTrafficTest {
     }
 
     private static RaftMessage append(MemberId from, MemberId to, long lastIndex) {
-        return new RaftMessage.AppendEntries(
-                from, to, 1, new LogPosition(lastIndex, 1), List.of(), 1);
+        return new RaftMessage.AppendEntries(from, to, 1, new LogPosition(lastIndex, 1), List.of(), 1);
     }
 
     private void at(long millis) {

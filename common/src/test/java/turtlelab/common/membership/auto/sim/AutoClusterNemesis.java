@@ -45,8 +45,7 @@ final class AutoClusterNemesis {
             autoCluster.keys.delete(AutoClusterKeys.REVOKED + host.name);
         }
         autoCluster.keys.delete(AutoClusterKeys.PAUSED);
-        autoCluster.keys.put(
-                AutoClusterKeys.SIZE_2018, "" + size, Long.MAX_VALUE, autoCluster.now());
+        autoCluster.keys.put(AutoClusterKeys.SIZE_2018, "" + size, Long.MAX_VALUE, autoCluster.now());
         autoCluster.log("chaos is over, size " + size);
     }
 
@@ -97,8 +96,9 @@ final class AutoClusterNemesis {
     /** Whether the quorum survives, even after one change made before the failure is detected. */
     private boolean survivable(SimHost host) {
         var now = autoCluster.voters();
-        var member =
-                autoCluster.members.values().stream().filter(it -> it.host() == host).findFirst();
+        var member = autoCluster.members.values().stream()
+                .filter(it -> it.host() == host)
+                .findFirst();
         var votes = member.filter(it -> !it.learner() && it.alive()).isPresent();
         var healthy = now.healthy() - (votes ? 1 : 0);
         if (member.isEmpty()) {
@@ -108,20 +108,15 @@ final class AutoClusterNemesis {
             return !member.get().alive() || healthy >= Voters.quorum(now.count() + 1);
         }
         var loses = wantsToLose();
-        return healthy >= Voters.quorum(now.count())
-                && (!loses || healthy - 1 >= Voters.quorum(now.count() - 1));
+        return healthy >= Voters.quorum(now.count()) && (!loses || healthy - 1 >= Voters.quorum(now.count() - 1));
     }
 
     private boolean wantsToLose() {
         var clusterState = autoCluster.keys.state();
-        var leaving =
-                autoCluster.members.values().stream()
-                        .map(it -> it.host().name)
-                        .anyMatch(
-                                it ->
-                                        !autoCluster.keys.has(AutoClusterKeys.VOLUNTEER + it)
-                                                || autoCluster.keys.has(
-                                                        AutoClusterKeys.REVOKED + it));
+        var leaving = autoCluster.members.values().stream()
+                .map(it -> it.host().name)
+                .anyMatch(it -> !autoCluster.keys.has(AutoClusterKeys.VOLUNTEER + it)
+                        || autoCluster.keys.has(AutoClusterKeys.REVOKED + it));
         return leaving || autoCluster.voters().count() > clusterState.size().wanted();
     }
 
@@ -135,26 +130,21 @@ final class AutoClusterNemesis {
 
     /** The old leader is not notified and continues with its plan. */
     private void moveLeader() {
-        var others =
-                autoCluster.members.values().stream()
-                        .filter(
-                                it ->
-                                        !it.learner()
-                                                && it.alive()
-                                                && it.host() != autoCluster.leader)
-                        .toList();
+        var others = autoCluster.members.values().stream()
+                .filter(it -> !it.learner() && it.alive() && it.host() != autoCluster.leader)
+                .toList();
         if (autoCluster.canCommit() && !others.isEmpty()) {
-            autoCluster.elect(others.get(autoCluster.random.nextInt(others.size())).host());
+            autoCluster.elect(
+                    others.get(autoCluster.random.nextInt(others.size())).host());
         }
     }
 
     private void resize() {
         var nonsense = new String[] {"0", "-1", "65539", "many", ""};
         var kind = autoCluster.random.nextInt(4);
-        var text =
-                kind == 0
-                        ? nonsense[autoCluster.random.nextInt(nonsense.length)]
-                        : "" + autoCluster.random.nextInt(1, autoCluster.hosts.size() + 1);
+        var text = kind == 0
+                ? nonsense[autoCluster.random.nextInt(nonsense.length)]
+                : "" + autoCluster.random.nextInt(1, autoCluster.hosts.size() + 1);
         var key = kind % 2 == 0 ? AutoClusterKeys.SIZE_2016 : AutoClusterKeys.SIZE_2018;
         if (autoCluster.canCommit()) {
             autoCluster.keys.put(key, text, Long.MAX_VALUE, autoCluster.now());
@@ -180,8 +170,7 @@ final class AutoClusterNemesis {
         if (autoCluster.keys.has(AutoClusterKeys.PAUSED)) {
             autoCluster.keys.delete(AutoClusterKeys.PAUSED);
         } else {
-            autoCluster.keys.put(
-                    AutoClusterKeys.PAUSED, "chaos", Long.MAX_VALUE, autoCluster.now());
+            autoCluster.keys.put(AutoClusterKeys.PAUSED, "chaos", Long.MAX_VALUE, autoCluster.now());
         }
     }
 }

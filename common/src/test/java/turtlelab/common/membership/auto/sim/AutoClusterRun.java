@@ -23,14 +23,13 @@ record AutoClusterRun(List<String> trace, Set<String> killed) {
         var autoCluster = new SimAutoCluster(seed, 3 + (int) (seed % 5));
         var size = autoCluster.random.nextInt(1, autoCluster.hosts.size() + 1);
         var choosers = MemberChooser.values();
-        var policy =
-                new ReconcilePolicy(
-                        choosers[Math.floorMod(seed, choosers.length)],
-                        1,
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(3),
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(10));
+        var policy = new ReconcilePolicy(
+                choosers[Math.floorMod(seed, choosers.length)],
+                1,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(3),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(10));
         autoCluster.bootstrap(size);
         for (var host : autoCluster.hosts) {
             host.up = true;
@@ -41,16 +40,13 @@ record AutoClusterRun(List<String> trace, Set<String> killed) {
         try {
             autoCluster.run(FAULT_PHASE);
             clusterNemesis.end(size);
-            for (long rest = RECOVERY_PHASE;
-                    rest > 0 && !hasConverged(autoCluster, size);
-                    rest -= CHECK_INTERVAL) {
+            for (long rest = RECOVERY_PHASE; rest > 0 && !hasConverged(autoCluster, size); rest -= CHECK_INTERVAL) {
                 autoCluster.run(CHECK_INTERVAL);
             }
             verify(autoCluster, size);
         } catch (SimInvariantException e) {
             throw new SimInvariantException(
-                    "seed %d, %s: %s%n%s"
-                            .formatted(seed, mutation, e.getMessage(), last(autoCluster.trace)));
+                    "seed %d, %s: %s%n%s".formatted(seed, mutation, e.getMessage(), last(autoCluster.trace)));
         }
         return new AutoClusterRun(autoCluster.trace, clusterNemesis.killed());
     }
@@ -66,15 +62,11 @@ record AutoClusterRun(List<String> trace, Set<String> killed) {
 
     private static void verify(SimAutoCluster autoCluster, int size) {
         var voters = autoCluster.voters();
-        if (voters.count() != size
-                || voters.healthy() != size
-                || autoCluster.members.size() != size) {
+        if (voters.count() != size || voters.healthy() != size || autoCluster.members.size() != size) {
             throw new SimInvariantException("%d members wanted, but %s".formatted(size, voters));
         }
         var members =
-                autoCluster.members.values().stream()
-                        .map(it -> it.host().name)
-                        .collect(Collectors.toSet());
+                autoCluster.members.values().stream().map(it -> it.host().name).collect(Collectors.toSet());
         if (!autoCluster.keys.state().nominated().keySet().equals(members)) {
             throw new SimInvariantException("nominated are others than the members " + members);
         }

@@ -47,8 +47,7 @@ class ReconcilerSimulationTest {
     void aSeedReplays() {
         var once = AutoClusterRun.of(42, ReconcilerMutation.NONE);
         assertThat(AutoClusterRun.of(42, ReconcilerMutation.NONE)).isEqualTo(once);
-        assertThat(AutoClusterRun.of(43, ReconcilerMutation.NONE).trace())
-                .isNotEqualTo(once.trace());
+        assertThat(AutoClusterRun.of(43, ReconcilerMutation.NONE).trace()).isNotEqualTo(once.trace());
         assertThat(once.trace()).hasSizeGreaterThan(20);
     }
 
@@ -56,11 +55,10 @@ class ReconcilerSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag(LongTags.MUTATION)
     void aMutationIsDetected(ReconcilerMutation mutation) {
-        var convicted =
-                LongStream.range(mutation.firstSeed, mutation.firstSeed + RUNS)
-                        .mapToObj(seed -> verdict(seed, mutation))
-                        .flatMap(Optional::stream)
-                        .findFirst();
+        var convicted = LongStream.range(mutation.firstSeed, mutation.firstSeed + RUNS)
+                .mapToObj(seed -> verdict(seed, mutation))
+                .flatMap(Optional::stream)
+                .findFirst();
         assertThat(convicted).isPresent();
     }
 

@@ -66,8 +66,7 @@ final class SimAgent {
         host.serving = true;
         host.caughtUpAt = autoCluster.now() + autoCluster.random.nextLong(20, 3_000);
         autoCluster.members.put(id, member.running());
-        autoCluster.log(
-                "%s serves as %s".formatted(host.name, member.learner() ? "learner" : "voter"));
+        autoCluster.log("%s serves as %s".formatted(host.name, member.learner() ? "learner" : "voter"));
     }
 
     private void offer() {

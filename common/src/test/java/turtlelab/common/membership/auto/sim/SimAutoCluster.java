@@ -29,18 +29,16 @@ final class SimAutoCluster {
     /** Notified when a plan begins. */
     Runnable planned = () -> {};
 
-    @Nullable SimHost leader;
+    @Nullable
+    SimHost leader;
+
     long term;
     long electedAt;
 
     private record Event(long at, long number, Runnable action) {}
 
-    private final PriorityQueue<Event> agenda =
-            new PriorityQueue<>(
-                    (a, b) ->
-                            a.at() != b.at()
-                                    ? Long.compare(a.at(), b.at())
-                                    : Long.compare(a.number(), b.number()));
+    private final PriorityQueue<Event> agenda = new PriorityQueue<>(
+            (a, b) -> a.at() != b.at() ? Long.compare(a.at(), b.at()) : Long.compare(a.number(), b.number()));
     private long now;
     private long events;
     private long nextId = 1;
@@ -64,12 +62,10 @@ final class SimAutoCluster {
     }
 
     void every(long min, long max, Runnable action) {
-        after(
-                random.nextLong(min, max + 1),
-                () -> {
-                    action.run();
-                    every(min, max, action);
-                });
+        after(random.nextLong(min, max + 1), () -> {
+            action.run();
+            every(min, max, action);
+        });
     }
 
     /** Advances virtual time. */
@@ -111,10 +107,11 @@ final class SimAutoCluster {
         var after = voters();
         log(what + ": " + after);
         if (before.hasQuorum() && !after.hasQuorum()) {
-            throw new SimInvariantException(
-                    "%s cost the quorum: %s, then %s".formatted(what, before, after));
+            throw new SimInvariantException("%s cost the quorum: %s, then %s".formatted(what, before, after));
         }
-        var pending = members.values().stream().filter(it -> it.learner() || !it.started()).count();
+        var pending = members.values().stream()
+                .filter(it -> it.learner() || !it.started())
+                .count();
         if (pending > 1) {
             throw new SimInvariantException(what + ": two newcomers at a time");
         }
@@ -154,11 +151,10 @@ final class SimAutoCluster {
             depose(leader.serving ? "no quorum" : "it is down");
         }
         if (leader == null && voters().hasQuorum()) {
-            var able =
-                    members.values().stream()
-                            .filter(it -> !it.learner() && it.alive())
-                            .map(SimMember::host)
-                            .toList();
+            var able = members.values().stream()
+                    .filter(it -> !it.learner() && it.alive())
+                    .map(SimMember::host)
+                    .toList();
             elect(able.get(random.nextInt(able.size())));
         }
         after(random.nextLong(50, 700), this::lookForLeader);

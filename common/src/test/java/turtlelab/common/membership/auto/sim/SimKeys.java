@@ -32,8 +32,7 @@ final class SimKeys {
         for (var keyOp : write.ops()) {
             switch (keyOp) {
                 case KeyOp.Put(var key, var value) -> put(key, value, FOR_EVER, now);
-                case KeyOp.PutWithTtl(var key, var value, Duration time) ->
-                        put(key, value, time.toMillis(), now);
+                case KeyOp.PutWithTtl(var key, var value, Duration time) -> put(key, value, time.toMillis(), now);
                 case KeyOp.Delete(var key) -> delete(key);
             }
         }
@@ -67,10 +66,7 @@ final class SimKeys {
     /** A keepalive: no change of the key itself. */
     void renew(String key, long now) {
         cells.computeIfPresent(
-                key,
-                (_, it) ->
-                        new Cell(
-                                it.value(), it.created(), it.modified(), it.ttl(), now + it.ttl()));
+                key, (_, it) -> new Cell(it.value(), it.created(), it.modified(), it.ttl(), now + it.ttl()));
     }
 
     void expire(long now) {
@@ -85,16 +81,9 @@ final class SimKeys {
 
     /** A new leader resets every lease to its full TTL. */
     void refreshLeases(long now) {
-        cells.replaceAll(
-                (_, it) ->
-                        it.ttl() == FOR_EVER
-                                ? it
-                                : new Cell(
-                                        it.value(),
-                                        it.created(),
-                                        it.modified(),
-                                        it.ttl(),
-                                        now + it.ttl()));
+        cells.replaceAll((_, it) -> it.ttl() == FOR_EVER
+                ? it
+                : new Cell(it.value(), it.created(), it.modified(), it.ttl(), now + it.ttl()));
     }
 
     /** The parsed state of all keys; keepalives do not change it. */
@@ -107,9 +96,7 @@ final class SimKeys {
 
     private List<StoredKey> all() {
         var all = new ArrayList<StoredKey>();
-        cells.forEach(
-                (key, cell) ->
-                        all.add(new StoredKey(key, cell.value(), cell.created(), cell.modified())));
+        cells.forEach((key, cell) -> all.add(new StoredKey(key, cell.value(), cell.created(), cell.modified())));
         return all;
     }
 }

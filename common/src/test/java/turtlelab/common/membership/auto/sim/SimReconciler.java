@@ -29,11 +29,7 @@ final class SimReconciler {
     private long reign;
     private boolean busy;
 
-    SimReconciler(
-            SimAutoCluster autoCluster,
-            SimHost host,
-            ReconcilePolicy policy,
-            ReconcilerMutation mutation) {
+    SimReconciler(SimAutoCluster autoCluster, SimHost host, ReconcilePolicy policy, ReconcilerMutation mutation) {
         this.autoCluster = autoCluster;
         this.host = host;
         this.policy = policy;
@@ -50,7 +46,8 @@ final class SimReconciler {
             tracker = new MemberTracker(policy, nanos());
         }
         var clusterState = autoCluster.keys.state();
-        var sights = autoCluster.members.values().stream().map(this::observation).toList();
+        var sights =
+                autoCluster.members.values().stream().map(this::observation).toList();
         var now = tracker.observe(clusterState, sights, nanos());
         var decision = Reconciler.decide(now);
         if (mutation == ReconcilerMutation.NO_START_LEASE
@@ -85,31 +82,24 @@ final class SimReconciler {
         return switch (step) {
             case ReconcileStep.Settled _ -> "settled";
             case ReconcileStep.Hold _ ->
-                    autoCluster.members.values().stream().anyMatch(SimMember::learner)
-                            ? "newcomer under way"
-                            : "waiting";
+                autoCluster.members.values().stream().anyMatch(SimMember::learner) ? "newcomer under way" : "waiting";
             case ReconcileStep.AcceptSize _, ReconcileStep.Forget _ -> "noting";
             case ReconcileStep.Nominate _ -> "nominating";
             case ReconcileStep.Promote _ -> "promoting";
             case ReconcileStep.TransferLeader _ -> "handing over";
-            case ReconcileStep.Remove(_, _, var cause) -> "removing: " + cause;
+            case ReconcileStep.Remove(var _, var _, var cause) -> "removing: " + cause;
         };
     }
 
     private Observation observation(SimMember member) {
-        var silentFor =
-                autoCluster.now() - Math.max(member.host().silentSince, autoCluster.electedAt);
+        var silentFor = autoCluster.now() - Math.max(member.host().silentSince, autoCluster.electedAt);
         var own = member.host().data == member.id();
-        var active =
-                mutation == ReconcilerMutation.BLIND_GUARD
-                        || member.alive()
-                        || (own && member.started() && silentFor < DETECTION_DELAY);
-        var kind =
-                autoCluster.leads(member)
-                        ? ObservedMember.Role.LEADER
-                        : member.learner()
-                                ? ObservedMember.Role.LEARNER
-                                : ObservedMember.Role.FOLLOWER;
+        var active = mutation == ReconcilerMutation.BLIND_GUARD
+                || member.alive()
+                || (own && member.started() && silentFor < DETECTION_DELAY);
+        var kind = autoCluster.leads(member)
+                ? ObservedMember.Role.LEADER
+                : member.learner() ? ObservedMember.Role.LEARNER : ObservedMember.Role.FOLLOWER;
         return new Observation(
                 member.id(),
                 List.of(member.host().url()),
@@ -133,26 +123,23 @@ final class SimReconciler {
             busy = false;
             return;
         }
-        autoCluster.after(
-                delay(),
-                () -> {
-                    if (host.incarnation != incarnation || !host.up) {
-                        busy = false;
-                    } else if (done(actions.getFirst(), decidedIn)) {
-                        execute(actions.subList(1, actions.size()), incarnation, decidedIn);
-                    } else {
-                        autoCluster.log(host.name + " gives up: not done, or not known");
-                        busy = false;
-                    }
-                });
+        autoCluster.after(delay(), () -> {
+            if (host.incarnation != incarnation || !host.up) {
+                busy = false;
+            } else if (done(actions.getFirst(), decidedIn)) {
+                execute(actions.subList(1, actions.size()), incarnation, decidedIn);
+            } else {
+                autoCluster.log(host.name + " gives up: not done, or not known");
+                busy = false;
+            }
+        });
     }
 
     /** Occasionally a leader stalls long enough for another to be elected. */
     private long delay() {
-        var heirs =
-                autoCluster.members.values().stream()
-                        .filter(it -> !it.learner() && it.alive() && it.host() != host)
-                        .toList();
+        var heirs = autoCluster.members.values().stream()
+                .filter(it -> !it.learner() && it.alive() && it.host() != host)
+                .toList();
         if (autoCluster.leader != host || heirs.isEmpty() || autoCluster.random.nextInt(15) > 0) {
             return autoCluster.random.nextLong(1, 300);
         }
@@ -166,14 +153,11 @@ final class SimReconciler {
         if (!autoCluster.canCommit()) {
             return false;
         }
-        var counts =
-                mutation == ReconcilerMutation.NO_FENCE
-                        || (autoCluster.leader == host && autoCluster.term == decidedIn);
+        var counts = mutation == ReconcilerMutation.NO_FENCE
+                || (autoCluster.leader == host && autoCluster.term == decidedIn);
         return switch (action) {
-            case PlanAction.Write write ->
-                    counts && autoCluster.keys.write(write, autoCluster.now());
-            case PlanAction.Change(var step) ->
-                    counts && change(step) && autoCluster.random.nextInt(20) > 0;
+            case PlanAction.Write write -> counts && autoCluster.keys.write(write, autoCluster.now());
+            case PlanAction.Change(var step) -> counts && change(step) && autoCluster.random.nextInt(20) > 0;
             case PlanAction.Transfer(var to) -> transfer(to);
         };
     }
@@ -181,22 +165,22 @@ final class SimReconciler {
     private boolean change(ReconcileStep step) {
         return switch (step) {
             case ReconcileStep.Nominate(var volunteer) -> nominate(volunteer.name());
-            case ReconcileStep.Promote(var observedMember, _) -> promote(observedMember.id());
-            case ReconcileStep.Remove(var observedMember, _, _) ->
-                    remove(observedMember.id(), DecisionLogEntry.describe(step));
+            case ReconcileStep.Promote(var observedMember, var _) -> promote(observedMember.id());
+            case ReconcileStep.Remove(var observedMember, var _, var _) ->
+                remove(observedMember.id(), DecisionLogEntry.describe(step));
             default -> throw new IllegalStateException(step.toString());
         };
     }
 
     private boolean nominate(String name) {
-        var newcomer = autoCluster.hosts.stream().filter(it -> it.name.equals(name)).findFirst();
+        var newcomer =
+                autoCluster.hosts.stream().filter(it -> it.name.equals(name)).findFirst();
         var host = newcomer.orElseThrow();
         if (autoCluster.members.values().stream().anyMatch(it -> it.host() == host)) {
             return false;
         }
         autoCluster.change(
-                "nominate " + name,
-                () -> autoCluster.add(host, mutation != ReconcilerMutation.VOTER_AT_ONCE));
+                "nominate " + name, () -> autoCluster.add(host, mutation != ReconcilerMutation.VOTER_AT_ONCE));
         return true;
     }
 
@@ -205,9 +189,7 @@ final class SimReconciler {
         if (member == null || !member.learner()) {
             return false;
         }
-        autoCluster.change(
-                "promote " + member.host().name,
-                () -> autoCluster.members.put(id, member.promoted()));
+        autoCluster.change("promote " + member.host().name, () -> autoCluster.members.put(id, member.promoted()));
         return true;
     }
 

@@ -8,8 +8,7 @@ record Amount(long min, long max, boolean isNegated) {
 
     /** Parses a text that {@link ClauseSyntax#AMOUNT} accepts. */
     static Amount parse(String text) {
-        long number =
-                text.equals("none") ? 0 : Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
+        long number = text.equals("none") ? 0 : Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
         return new Amount(
                 text.startsWith("at most") ? Long.MIN_VALUE : number,
                 text.startsWith("at least") ? Long.MAX_VALUE : number,

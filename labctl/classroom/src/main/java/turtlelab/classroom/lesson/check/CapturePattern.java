@@ -28,10 +28,9 @@ public record CapturePattern(String ran, String output) implements ValueCapture 
 
     private Optional<String> in(String printed) {
         int gap = output.indexOf(MARKER);
-        var before =
-                Stream.of(output.substring(0, gap).split("\\.\\.\\.", -1))
-                        .map(part -> "(?>.*?" + Pattern.quote(part) + ")")
-                        .collect(Collectors.joining());
+        var before = Stream.of(output.substring(0, gap).split("\\.\\.\\.", -1))
+                .map(part -> "(?>.*?" + Pattern.quote(part) + ")")
+                .collect(Collectors.joining());
         var after = Pattern.quote(output.substring(gap + MARKER.length()));
         var found = Pattern.compile(before + "([^\\s,;]*[^\\s,;.:])" + after).matcher(printed);
         return found.lookingAt() ? Optional.of(found.group(1)) : Optional.empty();

@@ -10,10 +10,7 @@ import java.util.List;
  * @param base the lab when the step began
  */
 record CheckContext(
-        Clauses clauses,
-        List<LessonObservation> history,
-        ObservedLab base,
-        LessonPlaceholders placeholders) {
+        Clauses clauses, List<LessonObservation> history, ObservedLab base, LessonPlaceholders placeholders) {
 
     ObservedLab lab() {
         return history.getLast().scene();

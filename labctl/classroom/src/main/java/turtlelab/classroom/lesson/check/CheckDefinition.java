@@ -10,8 +10,7 @@ import java.util.function.Function;
  * @param needsEvent whether it can hold only for an observation of an event, such as a request
  * @param companions the keywords of which one must be beside it; empty if it can stand alone
  */
-record CheckDefinition(
-        ClauseSyntax syntax, Test test, Probe probe, boolean needsEvent, List<String> companions) {
+record CheckDefinition(ClauseSyntax syntax, Test test, Probe probe, boolean needsEvent, List<String> companions) {
 
     /** A comparison of a clause's value with an observation. */
     interface Test {

@@ -27,25 +27,21 @@ public enum CheckKeyword {
     FAULT(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),
     FAULTS(state(ClauseSyntax.AMOUNT, ClusterChecks::testFaults)),
     WHILE(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),
-    NODE(
-            state(ClauseSyntax.NODE, ClusterChecks::testNode)
-                    .beside("is", "term", "logged", "metric", "role", "entry", "held")),
+    NODE(state(ClauseSyntax.NODE, ClusterChecks::testNode)
+            .beside("is", "term", "logged", "metric", "role", "entry", "held")),
     IS(state(ClauseSyntax.NODE_STATE, ClusterChecks::testIs).beside("node")),
     KEY(state(ClauseSyntax.TEXT, StoreChecks::testKey)),
     VALUE(state(ClauseSyntax.TEXT, StoreChecks::testValue).beside("key")),
     WRITE_MS(state(ClauseSyntax.AMOUNT, StoreChecks::testWriteTime)),
-    PREVIOUS(
-            state(ClauseSyntax.TEXT, StoreChecks::testPrevious)
-                    .measuredBy(StoreChecks::measurePrevious)
-                    .beside("key")),
-    LEASED(
-            state(ClauseSyntax.BOOLEAN, StoreChecks::testLeased)
-                    .measuredBy(StoreChecks::measureLeases)
-                    .beside("key")),
-    PREFIX(
-            state(ClauseSyntax.TEXT, StoreChecks::testPrefix)
-                    .measuredBy(StoreChecks::measurePrefixes)
-                    .beside("amount")),
+    PREVIOUS(state(ClauseSyntax.TEXT, StoreChecks::testPrevious)
+            .measuredBy(StoreChecks::measurePrevious)
+            .beside("key")),
+    LEASED(state(ClauseSyntax.BOOLEAN, StoreChecks::testLeased)
+            .measuredBy(StoreChecks::measureLeases)
+            .beside("key")),
+    PREFIX(state(ClauseSyntax.TEXT, StoreChecks::testPrefix)
+            .measuredBy(StoreChecks::measurePrefixes)
+            .beside("amount")),
     REVISION(state(ClauseSyntax.AMOUNT, StoreChecks::testRevision)),
     COMPACTED(ExpiryChecks.COMPACTED),
     V2_TTL(ExpiryChecks.V2_TTL),
@@ -70,37 +66,29 @@ public enum CheckKeyword {
     TIME(state(ClauseSyntax.TIME, (it, value) -> it.raft().time(value))),
     ROLE(state(ClauseSyntax.ROLE, (it, value) -> it.raft().role(value)).beside("node")),
     ENTRY(argument(ClauseSyntax.TEXT).beside("replicas", "committed")),
-    REPLICAS(state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().replicas(value)).beside("entry")),
-    COMMITTED(
-            state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().committed(value)).beside("entry")),
+    REPLICAS(
+            state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().replicas(value)).beside("entry")),
+    COMMITTED(state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().committed(value))
+            .beside("entry")),
     HELD(state(ClauseSyntax.MESSAGE_KIND, (it, value) -> it.raft().held(value))),
-    VIOLATED(
-            state(
-                    ClauseSyntax.PROPERTY,
-                    (it, value) ->
-                            CheckResult.of(
-                                    new SafetyChecker(it.history())
-                                            .findViolation(value)
-                                            .isPresent()))),
+    VIOLATED(state(
+            ClauseSyntax.PROPERTY,
+            (it, value) -> CheckResult.of(
+                    new SafetyChecker(it.history()).findViolation(value).isPresent()))),
     LOGGED(event(ClauseSyntax.TEXT, EventChecks::testLogged).beside("node")),
     ANSWERED(event(ClauseSyntax.TEXT, EventChecks::testAnswered)),
     REQUEST(event(ClauseSyntax.REQUEST, EventChecks::testRequest)),
     RESULT(event(ClauseSyntax.OUTCOME, silently(EventChecks::hasResult)).beside("request")),
     GUARD(event(ClauseSyntax.TEXT, silently(EventChecks::hasGuard)).beside("request")),
     RAN(event(ClauseSyntax.TEXT, silently(EventChecks::hasRun))),
-    EXIT(
-            event(ClauseSyntax.AMOUNT, silently(EventChecks::hasExitCode))
-                    .beside("ran", "write", "read")),
+    EXIT(event(ClauseSyntax.AMOUNT, silently(EventChecks::hasExitCode)).beside("ran", "write", "read")),
     SAID(event(ClauseSyntax.TEXT, silently(EventChecks::hasSaid)).beside("ran", "write", "read")),
     WRITE(event(ClauseSyntax.OUTCOME, silently(EventChecks::hasWritten))),
     READ(event(ClauseSyntax.TEXT, silently(EventChecks::hasRead))),
     ANSWER(event(ClauseSyntax.TEXT, silently(EventChecks::hasReturned)).beside("read")),
     SERIALIZABLE(
-            event(ClauseSyntax.BOOLEAN, silently(EventChecks::isSerializable))
-                    .beside("request", "read")),
-    AT(
-            event(ClauseSyntax.ENDPOINT, silently(EventChecks::wasAt))
-                    .beside("request", "ran", "write", "read"));
+            event(ClauseSyntax.BOOLEAN, silently(EventChecks::isSerializable)).beside("request", "read")),
+    AT(event(ClauseSyntax.ENDPOINT, silently(EventChecks::wasAt)).beside("request", "ran", "write", "read"));
 
     private final CheckDefinition definition;
 
@@ -125,19 +113,17 @@ public enum CheckKeyword {
 
     /** Returns the keywords of which one must accompany it; empty if it can be used alone. */
     public List<CheckKeyword> companions() {
-        return definition.companions().stream().map(it -> parse(it).orElseThrow()).toList();
+        return definition.companions().stream()
+                .map(it -> parse(it).orElseThrow())
+                .toList();
     }
 
     /** Runs the probes of the keywords for which a lesson has values, and returns their facts. */
-    public static Map<String, String> measureAll(
-            LabReader lab, Function<CheckKeyword, List<String>> values) {
+    public static Map<String, String> measureAll(LabReader lab, Function<CheckKeyword, List<String>> values) {
         var facts = new TreeMap<String, String>();
         for (var keyword : values()) {
             if (!values.apply(keyword).isEmpty()) {
-                keyword.definition
-                        .probe()
-                        .measure(lab, values)
-                        .forEach((key, it) -> facts.put(key, it.toString()));
+                keyword.definition.probe().measure(lab, values).forEach((key, it) -> facts.put(key, it.toString()));
             }
         }
         return facts;

@@ -31,8 +31,7 @@ record CheckResult(boolean holds, String observed) {
     }
 
     static CheckResult ofCount(String label, List<String> names, String amount) {
-        return new CheckResult(
-                Amount.parse(amount).matches(names.size()), label + ": " + list(names));
+        return new CheckResult(Amount.parse(amount).matches(names.size()), label + ": " + list(names));
     }
 
     static String list(List<String> names) {

@@ -7,26 +7,18 @@ import turtlelab.common.labclock.MessageKinds;
 
 /** The syntax of a check keyword's value. */
 enum ClauseSyntax {
-    AMOUNT(
-            "none|(at least |at most |not )?[0-9]{1,18}",
-            "a number, `at least N`, `at most N`, `not N` or `none`"),
+    AMOUNT("none|(at least |at most |not )?[0-9]{1,18}", "a number, `at least N`, `at most N`, `not N` or `none`"),
     TERM(
             "same|higher( by [0-9]{1,9})?|(at least |at most |not )?[0-9]{1,9}",
             "a number, `at least N`, `same`, `higher` or `higher by N`"),
-    LEADER(
-            "(not )?turtle[0-9]+|none|any|same|other",
-            "a node, `not NODE`, `any`, `none`, `same` or `other`"),
-    ENDPOINT(
-            "(not )?(turtle[0-9]+|leader|writer)",
-            "a node, `leader` or `writer`, or `not` and one of these"),
+    LEADER("(not )?turtle[0-9]+|none|any|same|other", "a node, `not NODE`, `any`, `none`, `same` or `other`"),
+    ENDPOINT("(not )?(turtle[0-9]+|leader|writer)", "a node, `leader` or `writer`, or `not` and one of these"),
     NODE("turtle[0-9]+", "a node, such as turtle1"),
     NODE_STATE(
             "(not )?(running|stopped|paused|healthy|member|voter|learner|new|isolated|cut-in|slow)",
             "running, stopped, paused, healthy, member, voter, learner, new, isolated, cut-in or"
                     + " slow, or `not` and one"),
-    METRIC(
-            "[a-z_]\\w*(\\{\\w+=\"[^\"]*\"})?",
-            "a metric's name, with at most one {label=\"value\"}"),
+    METRIC("[a-z_]\\w*(\\{\\w+=\"[^\"]*\"})?", "a metric's name, with at most one {label=\"value\"}"),
     ALARM("none|NOSPACE|CORRUPT", "`none`, `NOSPACE` or `CORRUPT`"),
     ACCESS(
             "(anonymous|[^: ]+:\\S+) (read|write) \\S+",

@@ -17,8 +17,7 @@ public record Clauses(Map<CheckKeyword, String> values) {
      *
      * @param base the lab when the step began, which {@code higher} and {@code new} compare with
      */
-    public boolean hold(
-            List<LessonObservation> history, ObservedLab base, LessonPlaceholders placeholders) {
+    public boolean hold(List<LessonObservation> history, ObservedLab base, LessonPlaceholders placeholders) {
         var context = new CheckContext(this, history, base, placeholders);
         return values.keySet().stream().allMatch(it -> context.test(it).holds());
     }

@@ -12,15 +12,14 @@ final class ClusterChecks {
 
     static CheckResult testLeader(CheckContext context, String who) {
         var leader = context.lab().leader();
-        boolean holds =
-                leader.isEmpty()
-                        ? who.equals("none")
-                        : switch (who) {
-                            case "any" -> true;
-                            case "same" -> leader.equals(context.base().leader());
-                            case "other" -> !leader.equals(context.base().leader());
-                            default -> ClauseSyntax.orNot(who, leader::equals);
-                        };
+        boolean holds = leader.isEmpty()
+                ? who.equals("none")
+                : switch (who) {
+                    case "any" -> true;
+                    case "same" -> leader.equals(context.base().leader());
+                    case "other" -> !leader.equals(context.base().leader());
+                    default -> ClauseSyntax.orNot(who, leader::equals);
+                };
         return new CheckResult(holds, describeLeader(context.lab()));
     }
 
@@ -29,10 +28,7 @@ final class ClusterChecks {
         long before = term(context, context.base());
         boolean holds;
         if (value.startsWith("higher")) {
-            long by =
-                    value.equals("higher")
-                            ? 1
-                            : Long.parseLong(value.substring("higher by ".length()));
+            long by = value.equals("higher") ? 1 : Long.parseLong(value.substring("higher by ".length()));
             holds = term - before >= Math.max(1, by);
         } else {
             holds = value.equals("same") ? term == before : Amount.parse(value).matches(term);
@@ -56,12 +52,8 @@ final class ClusterChecks {
     static CheckDefinition.Test countMembers(Predicate<ObservedLab.Member> which) {
         return (context, amount) -> {
             var members = context.lab().members();
-            var names =
-                    members.stream()
-                            .map(
-                                    it ->
-                                            (it.name().isEmpty() ? it.id() : it.name())
-                                                    + (it.learner() ? " (learner)" : ""));
+            var names = members.stream()
+                    .map(it -> (it.name().isEmpty() ? it.id() : it.name()) + (it.learner() ? " (learner)" : ""));
             return new CheckResult(
                     Amount.parse(amount).matches(members.stream().filter(which).count()),
                     "members: " + list(names.toList()));
@@ -70,22 +62,15 @@ final class ClusterChecks {
 
     static CheckResult testRunning(CheckContext context, String amount) {
         return explain(
-                context.lab(),
-                CheckResult.ofCount(
-                        "running", context.lab().names(ObservedLab.Node::runs), amount));
+                context.lab(), CheckResult.ofCount("running", context.lab().names(ObservedLab.Node::runs), amount));
     }
 
     /** Nodes of other clusters count only in a condition that expects several. */
     static CheckResult testHealthy(CheckContext context, String amount) {
         var lab = context.lab();
         boolean countsAll = context.has(CheckKeyword.CLUSTERS);
-        var names =
-                lab.names(
-                        it ->
-                                it.isHealthy()
-                                        && (countsAll
-                                                || lab.fact(LabFact.OUTSIDER, it.name())
-                                                        .isEmpty()));
+        var names = lab.names(it -> it.isHealthy()
+                && (countsAll || lab.fact(LabFact.OUTSIDER, it.name()).isEmpty()));
         return explain(lab, CheckResult.ofCount("healthy", names, amount));
     }
 
@@ -96,19 +81,16 @@ final class ClusterChecks {
 
     static CheckResult testLogs(CheckContext context, String equal) {
         var lab = context.lab();
-        return new CheckResult(
-                !lab.nodes().isEmpty() && lab.behind().isEmpty(), "behind: " + list(lab.behind()));
+        return new CheckResult(!lab.nodes().isEmpty() && lab.behind().isEmpty(), "behind: " + list(lab.behind()));
     }
 
     static CheckResult testFault(CheckContext context, String value) {
         var faults = context.lab().faults();
-        boolean holds =
-                ClauseSyntax.orNot(
-                        value,
-                        words ->
-                                words.equals("none")
-                                        ? faults.isEmpty()
-                                        : faults.stream().anyMatch(it -> it.contains(words)));
+        boolean holds = ClauseSyntax.orNot(
+                value,
+                words -> words.equals("none")
+                        ? faults.isEmpty()
+                        : faults.stream().anyMatch(it -> it.contains(words)));
         return new CheckResult(holds, "faults: " + list(faults));
     }
 
@@ -137,34 +119,23 @@ final class ClusterChecks {
     }
 
     static CheckResult testRestarted(CheckContext context, String amount) {
-        var restarted =
-                context.lab()
-                        .names(
-                                node -> {
-                                    var pid = context.lab().fact(LabFact.PID, node.name());
-                                    return pid.isPresent()
-                                            && !pid.equals(
-                                                    context.base().fact(LabFact.PID, node.name()));
-                                });
+        var restarted = context.lab().names(node -> {
+            var pid = context.lab().fact(LabFact.PID, node.name());
+            return pid.isPresent() && !pid.equals(context.base().fact(LabFact.PID, node.name()));
+        });
         return CheckResult.ofCount("restarted", restarted, amount);
     }
 
     static CheckResult testVersion(CheckContext context, String prefix) {
         var lab = context.lab();
-        var names =
-                lab.names(
-                        it ->
-                                (lab.fact(LabFact.VERSION, it.name()).orElse("") + ".")
-                                        .startsWith(prefix + "."));
-        return CheckResult.ofCount(
-                "at version " + prefix, names, context.beside(CheckKeyword.AMOUNT));
+        var names = lab.names(it -> (lab.fact(LabFact.VERSION, it.name()).orElse("") + ".").startsWith(prefix + "."));
+        return CheckResult.ofCount("at version " + prefix, names, context.beside(CheckKeyword.AMOUNT));
     }
 
     static CheckResult testNode(CheckContext context, String name) {
         return explain(
                 context.lab(),
-                new CheckResult(
-                        context.lab().node(name).isPresent(), describeNode(context.lab(), name)));
+                new CheckResult(context.lab().node(name).isPresent(), describeNode(context.lab(), name)));
     }
 
     static CheckResult testIs(CheckContext context, String state) {
@@ -189,31 +160,21 @@ final class ClusterChecks {
             case "voter" -> member.anyMatch(it -> !it.learner());
             case "learner" -> member.anyMatch(ObservedLab.Member::learner);
             case "new" ->
-                    member.anyMatch(
-                            it ->
-                                    context.base().members().stream()
-                                            .noneMatch(old -> old.id().equals(it.id())));
+                member.anyMatch(it -> context.base().members().stream()
+                        .noneMatch(old -> old.id().equals(it.id())));
             default -> throw new IllegalArgumentException("no test for the state " + state);
         };
     }
 
     private static String describeNode(ObservedLab lab, String name) {
-        var state =
-                lab.node(name)
-                        .map(
-                                it ->
-                                        switch (it.state()) {
-                                            case STOPPED -> "is stopped";
-                                            case PAUSED -> "is paused";
-                                            case LOST -> "has no leader or does not respond";
-                                            case BEHIND, CURRENT -> "is healthy";
-                                        });
+        var state = lab.node(name).map(it -> switch (it.state()) {
+            case STOPPED -> "is stopped";
+            case PAUSED -> "is paused";
+            case LOST -> "has no leader or does not respond";
+            case BEHIND, CURRENT -> "is healthy";
+        });
         var role = lab.member(name).map(it -> (it.learner() ? "learner " : "voter ") + it.id());
-        return "%s (%s) %s"
-                        .formatted(
-                                name,
-                                role.orElse("not listed as a member"),
-                                state.orElse("does not exist"))
+        return "%s (%s) %s".formatted(name, role.orElse("not listed as a member"), state.orElse("does not exist"))
                 + (lab.faults().isEmpty() ? "" : "; faults: " + list(lab.faults()));
     }
 
@@ -223,11 +184,7 @@ final class ClusterChecks {
         for (var node : lab.nodes()) {
             lab.fact(LabFact.EXIT_ERROR, node.name())
                     .ifPresent(
-                            it ->
-                                    text.append(
-                                            "; %s exited with `%s`"
-                                                    .formatted(
-                                                            node.name(), it.replace('`', '\''))));
+                            it -> text.append("; %s exited with `%s`".formatted(node.name(), it.replace('`', '\''))));
         }
         lab.fact(LabFact.SPLIT).ifPresent(it -> text.append("; ").append(it));
         return new CheckResult(result.holds(), text.toString());

@@ -28,8 +28,7 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
         }
         lab.keys().keySet().forEach(key -> effects.put("delete " + key, deleted(lab, key)));
         var warnings = new TreeMap<String, String>();
-        effects.forEach(
-                (action, after) -> findViolated(after).ifPresent(it -> warnings.put(action, it)));
+        effects.forEach((action, after) -> findViolated(after).ifPresent(it -> warnings.put(action, it)));
         return warnings;
     }
 
@@ -37,13 +36,7 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
         var base = history.observations().getFirst().scene();
         return conditions.stream()
                 .filter(it -> it.when() == StepCondition.When.NEVER)
-                .filter(
-                        it ->
-                                it.clauses()
-                                        .hold(
-                                                List.of(LessonObservation.of(0, after)),
-                                                base,
-                                                history.placeholders()))
+                .filter(it -> it.clauses().hold(List.of(LessonObservation.of(0, after)), base, history.placeholders()))
                 .map(it -> history.placeholders().expand(it.otherwise()))
                 .findFirst();
     }
@@ -65,12 +58,9 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
                 facts);
     }
 
-    private static ObservedLab inState(
-            ObservedLab lab, ObservedLab.Node node, ObservedLab.State state) {
+    private static ObservedLab inState(ObservedLab lab, ObservedLab.Node node, ObservedLab.State state) {
         var nodes = new ArrayList<>(lab.nodes());
-        nodes.set(
-                nodes.indexOf(node),
-                new ObservedLab.Node(node.name(), node.client(), node.peer(), state, 0));
+        nodes.set(nodes.indexOf(node), new ObservedLab.Node(node.name(), node.client(), node.peer(), state, 0));
         return new ObservedLab(
                 nodes,
                 lab.leader(),
@@ -83,7 +73,9 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
     }
 
     private static ObservedLab removed(ObservedLab lab, ObservedLab.Node node) {
-        var members = lab.members().stream().filter(it -> !it.name().equals(node.name())).toList();
+        var members = lab.members().stream()
+                .filter(it -> !it.name().equals(node.name()))
+                .toList();
         return new ObservedLab(
                 lab.nodes(),
                 lab.leader(),

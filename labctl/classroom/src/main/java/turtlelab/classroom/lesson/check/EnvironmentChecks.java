@@ -11,32 +11,21 @@ import java.util.function.Function;
 final class EnvironmentChecks {
 
     static final CheckDefinition SNAPSHOTS =
-            number(
-                    "complete snapshots",
-                    LabFact.SNAPSHOTS,
-                    lab -> Optional.of(lab.countSnapshots()));
+            number("complete snapshots", LabFact.SNAPSHOTS, lab -> Optional.of(lab.countSnapshots()));
 
     static final CheckDefinition CERTIFICATE_DAYS =
-            number(
-                    "days left on the worst certificate",
-                    LabFact.CERTIFICATE_DAYS,
-                    LabReader::certificateDays);
+            number("days left on the worst certificate", LabFact.CERTIFICATE_DAYS, LabReader::certificateDays);
 
-    static final CheckDefinition CONFIGMAP =
-            CheckDefinition.state(ClauseSyntax.TEXT, EnvironmentChecks::testConfigMap)
-                    .measuredBy(
-                            (lab, _) ->
-                                    LabFact.CONFIG_MAPS.of(
-                                            lab.configMaps().map(it -> String.join(" ", it))));
+    static final CheckDefinition CONFIGMAP = CheckDefinition.state(ClauseSyntax.TEXT, EnvironmentChecks::testConfigMap)
+            .measuredBy((lab, _) -> LabFact.CONFIG_MAPS.of(lab.configMaps().map(it -> String.join(" ", it))));
 
-    static final CheckDefinition INCIDENT =
-            CheckDefinition.state(ClauseSyntax.INCIDENT, EnvironmentChecks::testIncident)
-                    .measuredBy((lab, _) -> Map.of(LabFact.INCIDENT.key(), lab.incidentState()));
+    static final CheckDefinition INCIDENT = CheckDefinition.state(
+                    ClauseSyntax.INCIDENT, EnvironmentChecks::testIncident)
+            .measuredBy((lab, _) -> Map.of(LabFact.INCIDENT.key(), lab.incidentState()));
 
     private EnvironmentChecks() {}
 
-    static CheckDefinition number(
-            String label, LabFact fact, Function<LabReader, Optional<Long>> probe) {
+    static CheckDefinition number(String label, LabFact fact, Function<LabReader, Optional<Long>> probe) {
         return CheckDefinition.state(
                         ClauseSyntax.AMOUNT,
                         (context, amount) ->

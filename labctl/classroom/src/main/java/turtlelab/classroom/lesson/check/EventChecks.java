@@ -19,19 +19,16 @@ final class EventChecks {
     static CheckResult testLogged(CheckContext context, String text) {
         var node = context.beside(CheckKeyword.NODE);
         return new CheckResult(
-                context.lab().fact(LabFact.LOGGED, node, text).isPresent(),
-                "no such line in the log of " + node);
+                context.lab().fact(LabFact.LOGGED, node, text).isPresent(), "no such line in the log of " + node);
     }
 
     /** Compares with the answer that was right when the learner gave theirs. */
     static CheckResult testAnswered(CheckContext context, String rightNow) {
-        var right =
-                new LessonPlaceholders(context.lab(), context.placeholders().values())
-                        .expand(context.beside(CheckKeyword.ANSWERED));
-        var latest =
-                context.history().reversed().stream()
-                        .flatMap(it -> it.call().answer().stream())
-                        .findFirst();
+        var right = new LessonPlaceholders(context.lab(), context.placeholders().values())
+                .expand(context.beside(CheckKeyword.ANSWERED));
+        var latest = context.history().reversed().stream()
+                .flatMap(it -> it.call().answer().stream())
+                .findFirst();
         return new CheckResult(
                 context.command()
                         .answer()
@@ -46,26 +43,19 @@ final class EventChecks {
         lab.member(right).ifPresent(it -> spellings.add(it.id()));
         lab.node(right)
                 .ifPresent(
-                        it ->
-                                spellings.addAll(
-                                        List.of(
-                                                it.client(),
-                                                it.client().replaceFirst(".*//", ""))));
+                        it -> spellings.addAll(List.of(it.client(), it.client().replaceFirst(".*//", ""))));
         return spellings.stream().anyMatch(answer::equalsIgnoreCase);
     }
 
     static CheckResult testRequest(CheckContext context, String kind) {
-        var latest =
-                context.history().reversed().stream()
-                        .map(LessonObservation::request)
-                        .filter(it -> !it.equals(ServedRequest.NONE))
-                        .map(ServedRequest::describe)
-                        .distinct()
-                        .limit(MAX_REQUESTS)
-                        .toList();
-        return new CheckResult(
-                context.request().is(kind),
-                "latest requests: " + CheckResult.list(latest.reversed()));
+        var latest = context.history().reversed().stream()
+                .map(LessonObservation::request)
+                .filter(it -> !it.equals(ServedRequest.NONE))
+                .map(ServedRequest::describe)
+                .distinct()
+                .limit(MAX_REQUESTS)
+                .toList();
+        return new CheckResult(context.request().is(kind), "latest requests: " + CheckResult.list(latest.reversed()));
     }
 
     static boolean hasResult(CheckContext context, String outcome) {
@@ -108,20 +98,19 @@ final class EventChecks {
 
     static boolean wasAt(CheckContext context, String value) {
         var node = context.command().at() + context.request().node(); // at most one is set
-        return !node.isEmpty()
-                && ClauseSyntax.orNot(value, who -> node.equals(resolve(context, who)));
+        return !node.isEmpty() && ClauseSyntax.orNot(value, who -> node.equals(resolve(context, who)));
     }
 
     private static String resolve(CheckContext context, String who) {
         return switch (who) {
             case "leader" -> context.lab().leader();
             case "writer" ->
-                    context.history().reversed().stream()
-                            .map(LessonObservation::request)
-                            .filter(it -> it.is("write") && it.ok())
-                            .map(ServedRequest::node)
-                            .findFirst()
-                            .orElse("");
+                context.history().reversed().stream()
+                        .map(LessonObservation::request)
+                        .filter(it -> it.is("write") && it.ok())
+                        .map(ServedRequest::node)
+                        .findFirst()
+                        .orElse("");
             default -> who;
         };
     }

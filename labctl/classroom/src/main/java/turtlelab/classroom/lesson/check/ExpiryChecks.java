@@ -8,13 +8,11 @@ import java.util.function.Function;
 
 /** The checks of what a cluster discards: old revisions, and v2 keys with a TTL. */
 final class ExpiryChecks {
-    static final CheckDefinition COMPACTED =
-            CheckDefinition.state(ClauseSyntax.REVISION, ExpiryChecks::testCompacted)
-                    .measuredBy(ExpiryChecks::measureCompaction);
-    static final CheckDefinition V2_TTL =
-            CheckDefinition.state(ClauseSyntax.TEXT, ExpiryChecks::testTtl)
-                    .measuredBy(ExpiryChecks::measureTtls)
-                    .beside("amount");
+    static final CheckDefinition COMPACTED = CheckDefinition.state(ClauseSyntax.REVISION, ExpiryChecks::testCompacted)
+            .measuredBy(ExpiryChecks::measureCompaction);
+    static final CheckDefinition V2_TTL = CheckDefinition.state(ClauseSyntax.TEXT, ExpiryChecks::testTtl)
+            .measuredBy(ExpiryChecks::measureTtls)
+            .beside("amount");
 
     private ExpiryChecks() {}
 
@@ -25,8 +23,7 @@ final class ExpiryChecks {
                 "true"::equals);
     }
 
-    private static Map<String, ?> measureCompaction(
-            LabReader lab, Function<CheckKeyword, List<String>> values) {
+    private static Map<String, ?> measureCompaction(LabReader lab, Function<CheckKeyword, List<String>> values) {
         var facts = new HashMap<String, Boolean>();
         for (var revision : values.apply(CheckKeyword.COMPACTED)) {
             facts.put(LabFact.COMPACTED.key(revision), lab.hasCompacted(Long.parseLong(revision)));
@@ -41,12 +38,10 @@ final class ExpiryChecks {
                 context.beside(CheckKeyword.AMOUNT));
     }
 
-    private static Map<String, ?> measureTtls(
-            LabReader lab, Function<CheckKeyword, List<String>> values) {
+    private static Map<String, ?> measureTtls(LabReader lab, Function<CheckKeyword, List<String>> values) {
         var facts = new HashMap<String, Long>();
         for (var directory : values.apply(CheckKeyword.V2_TTL)) {
-            lab.readV2(directory)
-                    .ifPresent(it -> facts.put(LabFact.V2_TTL.key(directory), longestTtl(it)));
+            lab.readV2(directory).ifPresent(it -> facts.put(LabFact.V2_TTL.key(directory), longestTtl(it)));
         }
         return facts;
     }

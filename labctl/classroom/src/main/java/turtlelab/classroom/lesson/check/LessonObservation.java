@@ -7,8 +7,7 @@ import java.util.Objects;
  *
  * @param at wall-clock milliseconds
  */
-public record LessonObservation(
-        long at, RecordedCommand call, ServedRequest request, ObservedLab scene) {
+public record LessonObservation(long at, RecordedCommand call, ServedRequest request, ObservedLab scene) {
     public LessonObservation {
         request = Objects.requireNonNullElse(request, ServedRequest.NONE); // in older histories
     }

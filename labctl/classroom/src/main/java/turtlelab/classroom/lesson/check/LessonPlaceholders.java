@@ -21,28 +21,24 @@ import java.util.stream.Stream;
  */
 public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
-    private static final Pattern NODE_PLACEHOLDER =
-            Pattern.compile(
-                    "(turtle[1-9][0-9]?|leader|follower)"
-                            + "(\\.peer|\\.name|\\.id|\\.term|\\.last-index|\\.commit-index|)");
-    private static final List<String> BUILT_IN =
-            List.of(
-                    "behind",
-                    "host",
-                    "scratch",
-                    "endpoints",
-                    "peers",
-                    "clusters",
-                    "store-revision",
-                    "engine",
-                    "certs",
-                    "etcdutl",
-                    "newer-etcd",
-                    "newer-version");
+    private static final Pattern NODE_PLACEHOLDER = Pattern.compile(
+            "(turtle[1-9][0-9]?|leader|follower)" + "(\\.peer|\\.name|\\.id|\\.term|\\.last-index|\\.commit-index|)");
+    private static final List<String> BUILT_IN = List.of(
+            "behind",
+            "host",
+            "scratch",
+            "endpoints",
+            "peers",
+            "clusters",
+            "store-revision",
+            "engine",
+            "certs",
+            "etcdutl",
+            "newer-etcd",
+            "newer-version");
 
     /** Returns a copy with the values captured from this history. */
-    public LessonPlaceholders with(
-            Map<String, ValueCapture> captures, List<LessonObservation> history) {
+    public LessonPlaceholders with(Map<String, ValueCapture> captures, List<LessonObservation> history) {
         var all = new HashMap<>(values);
         captures.forEach((name, how) -> how.from(history).ifPresent(it -> all.put(name, it)));
         return new LessonPlaceholders(lab, all);
@@ -68,18 +64,18 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
 
     /** Expands the placeholders; one without a value yet is written in upper case. */
     public String expand(String text) {
-        return NAME.matcher(text)
-                .replaceAll(
-                        found -> {
-                            var name = found.group(1);
-                            var value = value(name).orElse(name.toUpperCase(Locale.ROOT));
-                            return Matcher.quoteReplacement(value);
-                        });
+        return NAME.matcher(text).replaceAll(found -> {
+            var name = found.group(1);
+            var value = value(name).orElse(name.toUpperCase(Locale.ROOT));
+            return Matcher.quoteReplacement(value);
+        });
     }
 
     /** Whether every placeholder in this text has a value. */
     public boolean canExpand(String text) {
-        return NAME.matcher(text).results().allMatch(found -> value(found.group(1)).isPresent());
+        return NAME.matcher(text)
+                .results()
+                .allMatch(found -> value(found.group(1)).isPresent());
     }
 
     private Optional<String> value(String name) {
@@ -91,15 +87,14 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     }
 
     private Optional<String> ofLab(String name) {
-        var value =
-                switch (name) {
-                    case "behind" -> String.join(", ", lab.behind());
-                    case "endpoints" -> ofNodes(ObservedLab.Node::client);
-                    case "peers" -> ofNodes(it -> it.name() + "=" + it.peer());
-                    case "clusters" -> String.valueOf(lab.clusters());
-                    case "store-revision" -> lab.fact(LabFact.REVISION).orElse("");
-                    default -> "";
-                };
+        var value = switch (name) {
+            case "behind" -> String.join(", ", lab.behind());
+            case "endpoints" -> ofNodes(ObservedLab.Node::client);
+            case "peers" -> ofNodes(it -> it.name() + "=" + it.peer());
+            case "clusters" -> String.valueOf(lab.clusters());
+            case "store-revision" -> lab.fact(LabFact.REVISION).orElse("");
+            default -> "";
+        };
         return Optional.of(value).filter(it -> !it.isEmpty());
     }
 
@@ -111,9 +106,9 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
         return switch (name) {
             case "leader" -> lab.node(lab.leader());
             case "follower" ->
-                    lab.nodes().stream()
-                            .filter(it -> it.isHealthy() && !it.name().equals(lab.leader()))
-                            .findFirst();
+                lab.nodes().stream()
+                        .filter(it -> it.isHealthy() && !it.name().equals(lab.leader()))
+                        .findFirst();
             default -> lab.node(name);
         };
     }

@@ -78,7 +78,10 @@ public record ObservedLab(
 
     /** Returns the nodes that are or may be behind the leader. */
     public List<String> behind() {
-        return nodes.stream().filter(it -> it.state() != State.CURRENT).map(Node::name).toList();
+        return nodes.stream()
+                .filter(it -> it.state() != State.CURRENT)
+                .map(Node::name)
+                .toList();
     }
 
     /** Returns a copy without the write latency, which differs at each poll. */

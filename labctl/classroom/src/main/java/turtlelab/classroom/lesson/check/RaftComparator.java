@@ -29,16 +29,14 @@ record RaftComparator(Clauses clauses, ObservedLab lab) {
     }
 
     CheckResult held(String kind) {
-        var kinds =
-                nodes().stream()
-                        .flatMap(it -> lab.fact(LabFact.HELD, it).stream())
-                        .flatMap(it -> Stream.of(it.split(" ", -1)))
-                        .distinct()
-                        .toList();
+        var kinds = nodes().stream()
+                .flatMap(it -> lab.fact(LabFact.HELD, it).stream())
+                .flatMap(it -> Stream.of(it.split(" ", -1)))
+                .distinct()
+                .toList();
         var from = clauses.get(CheckKeyword.NODE).map(" from "::concat).orElse("");
         return result(
-                ClauseSyntax.orNot(kind, kinds::contains),
-                "held messages" + from + ": " + CheckResult.list(kinds));
+                ClauseSyntax.orNot(kind, kinds::contains), "held messages" + from + ": " + CheckResult.list(kinds));
     }
 
     private CheckResult count(String phrase, Predicate<String> which, String amount) {
@@ -66,13 +64,13 @@ record RaftComparator(Clauses clauses, ObservedLab lab) {
     }
 
     private List<String> nodes() {
-        return clauses.get(CheckKeyword.NODE)
-                .map(List::of)
-                .orElse(lab.names(ObservedLab.Node::runs));
+        return clauses.get(CheckKeyword.NODE).map(List::of).orElse(lab.names(ObservedLab.Node::runs));
     }
 
     private CheckResult result(boolean holds, String observed) {
-        var silent = nodes().stream().filter(it -> lab.fact(LabFact.ROLE, it).isEmpty()).toList();
+        var silent = nodes().stream()
+                .filter(it -> lab.fact(LabFact.ROLE, it).isEmpty())
+                .toList();
         return silent.isEmpty()
                 ? new CheckResult(holds && !nodes().isEmpty(), observed)
                 : new CheckResult(false, "no Raft state from " + CheckResult.list(silent));

@@ -23,7 +23,9 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
 
     /** Returns the arguments before the first that could be an arbitrary key. */
     public static List<String> beforeKeys(List<String> words) {
-        return words.stream().takeWhile(it -> !it.equals("get") && !WRITES.contains(it)).toList();
+        return words.stream()
+                .takeWhile(it -> !it.equals("get") && !WRITES.contains(it))
+                .toList();
     }
 
     /** Whether it contains these arguments, in this order. */

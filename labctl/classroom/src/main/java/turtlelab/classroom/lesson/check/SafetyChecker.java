@@ -11,8 +11,7 @@ public record SafetyChecker(List<LessonObservation> history) {
     /** An entry that a node has committed. */
     private record Committed(String node, long index, String term, String key) {
         String describe() {
-            return "%s (term %s)"
-                    .formatted(key.isEmpty() ? "a no-op" : CheckResult.quote(key), term);
+            return "%s (term %s)".formatted(key.isEmpty() ? "a no-op" : CheckResult.quote(key), term);
         }
     }
 
@@ -30,13 +29,11 @@ public record SafetyChecker(List<LessonObservation> history) {
         for (var observation : history) {
             var lab = observation.scene();
             for (var node : lab.nodes()) {
-                if (node.term() > 0
-                        && lab.fact(LabFact.ROLE, node.name()).equals(Optional.of("leader"))) {
+                if (node.term() > 0 && lab.fact(LabFact.ROLE, node.name()).equals(Optional.of("leader"))) {
                     var first = leaders.computeIfAbsent(node.term(), _ -> node.name());
                     if (!first.equals(node.name())) {
                         return Optional.of(
-                                "%s and %s were both elected in term %d."
-                                        .formatted(first, node.name(), node.term()));
+                                "%s and %s were both elected in term %d.".formatted(first, node.name(), node.term()));
                     }
                 }
             }
@@ -50,14 +47,8 @@ public record SafetyChecker(List<LessonObservation> history) {
             for (var entry : committedIn(observation.scene())) {
                 var first = byIndex.computeIfAbsent(entry.index(), _ -> entry);
                 if (!first.term().equals(entry.term())) {
-                    return Optional.of(
-                            "At index %d, %s committed %s, but %s committed %s."
-                                    .formatted(
-                                            entry.index(),
-                                            first.node(),
-                                            first.describe(),
-                                            entry.node(),
-                                            entry.describe()));
+                    return Optional.of("At index %d, %s committed %s, but %s committed %s."
+                            .formatted(entry.index(), first.node(), first.describe(), entry.node(), entry.describe()));
                 }
             }
         }
@@ -71,21 +62,16 @@ public record SafetyChecker(List<LessonObservation> history) {
             if (!request.is("get") || !request.ok() || request.isSerializable()) {
                 continue;
             }
-            var reader =
-                    history.get(i)
-                            .scene()
-                            .fact(LabFact.COMMIT_INDEX, request.node())
-                            .map(Long::parseLong);
+            var reader = history.get(i)
+                    .scene()
+                    .fact(LabFact.COMMIT_INDEX, request.node())
+                    .map(Long::parseLong);
             for (var entry : committedIn(history.get(i - 1).scene())) {
                 if (entry.index() > reader.orElse(Long.MAX_VALUE)
                         && !entry.key().isEmpty()
                         && request.covers(entry.key())) {
-                    return Optional.of(
-                            "%s served a stale linearizable read: %s had committed a newer %s."
-                                    .formatted(
-                                            request.node(),
-                                            entry.node(),
-                                            CheckResult.quote(entry.key())));
+                    return Optional.of("%s served a stale linearizable read: %s had committed a newer %s."
+                            .formatted(request.node(), entry.node(), CheckResult.quote(entry.key())));
                 }
             }
         }
@@ -95,15 +81,13 @@ public record SafetyChecker(List<LessonObservation> history) {
     private static List<Committed> committedIn(ObservedLab lab) {
         var entries = new ArrayList<Committed>();
         for (var node : lab.nodes()) {
-            long commit =
-                    lab.fact(LabFact.COMMIT_INDEX, node.name()).map(Long::parseLong).orElse(0L);
-            for (long index = Math.max(1, commit - RaftStatusReport.MAX_ENTRIES);
-                    index <= commit;
-                    index++) {
-                var parts =
-                        lab.fact(LabFact.ENTRY, node.name(), String.valueOf(index))
-                                .orElse("")
-                                .split(" ", 2);
+            long commit = lab.fact(LabFact.COMMIT_INDEX, node.name())
+                    .map(Long::parseLong)
+                    .orElse(0L);
+            for (long index = Math.max(1, commit - RaftStatusReport.MAX_ENTRIES); index <= commit; index++) {
+                var parts = lab.fact(LabFact.ENTRY, node.name(), String.valueOf(index))
+                        .orElse("")
+                        .split(" ", 2);
                 if (parts.length == 2) {
                     entries.add(new Committed(node.name(), index, parts[0], parts[1]));
                 }

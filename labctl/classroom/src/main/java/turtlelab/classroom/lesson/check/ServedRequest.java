@@ -20,27 +20,25 @@ public record ServedRequest(String node, String method, boolean ok, String conte
     public static final ServedRequest NONE = new ServedRequest("", "", false, "");
 
     /** The gRPC methods, by the names that lessons use. */
-    static final Map<String, String> METHODS =
-            Map.ofEntries(
-                    Map.entry("get", "Range"),
-                    Map.entry("put", "Put"),
-                    Map.entry("del", "DeleteRange"),
-                    Map.entry("txn", "Txn"),
-                    Map.entry("compaction", "Compact"),
-                    Map.entry("defrag", "Defragment"),
-                    Map.entry("move-leader", "MoveLeader"),
-                    Map.entry("lease grant", "LeaseGrant"),
-                    Map.entry("lease revoke", "LeaseRevoke"),
-                    Map.entry("member add", "MemberAdd"),
-                    Map.entry("member remove", "MemberRemove"),
-                    Map.entry("member promote", "MemberPromote"));
+    static final Map<String, String> METHODS = Map.ofEntries(
+            Map.entry("get", "Range"),
+            Map.entry("put", "Put"),
+            Map.entry("del", "DeleteRange"),
+            Map.entry("txn", "Txn"),
+            Map.entry("compaction", "Compact"),
+            Map.entry("defrag", "Defragment"),
+            Map.entry("move-leader", "MoveLeader"),
+            Map.entry("lease grant", "LeaseGrant"),
+            Map.entry("lease revoke", "LeaseRevoke"),
+            Map.entry("member add", "MemberAdd"),
+            Map.entry("member remove", "MemberRemove"),
+            Map.entry("member promote", "MemberPromote"));
 
     private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
     private static final Pattern RANGE =
             Pattern.compile("(?:^|request_\\w+:<)key:" + QUOTED + "(?: range_end:" + QUOTED + ")?");
     private static final Pattern REVISION_COMPARE =
-            Pattern.compile(
-                    "compare:<target:(?:MOD|CREATE) key:" + QUOTED + " \\w+_revision:(\\d+)");
+            Pattern.compile("compare:<target:(?:MOD|CREATE) key:" + QUOTED + " \\w+_revision:(\\d+)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3}|.)");
 
     /** Whether it is of this kind. A transaction also counts as the operations in it. */
@@ -57,15 +55,11 @@ public record ServedRequest(String node, String method, boolean ok, String conte
 
     /** Whether it reads or writes this key, alone or in a range. */
     boolean covers(String key) {
-        return RANGE.matcher(content)
-                .results()
-                .anyMatch(
-                        it -> {
-                            var from = unescape(it.group(1));
-                            var end = it.group(2) == null ? from + "\0" : unescape(it.group(2));
-                            return from.compareTo(key) <= 0
-                                    && (end.equals("\0") || key.compareTo(end) < 0);
-                        });
+        return RANGE.matcher(content).results().anyMatch(it -> {
+            var from = unescape(it.group(1));
+            var end = it.group(2) == null ? from + "\0" : unescape(it.group(2));
+            return from.compareTo(key) <= 0 && (end.equals("\0") || key.compareTo(end) < 0);
+        });
     }
 
     boolean isSerializable() {
@@ -83,11 +77,10 @@ public record ServedRequest(String node, String method, boolean ok, String conte
 
     /** A phrase for the learner. */
     String describe() {
-        var keys =
-                RANGE.matcher(content)
-                        .results()
-                        .map(it -> " of `" + it.group(1).replace('`', '\'') + "`")
-                        .findFirst();
+        var keys = RANGE.matcher(content)
+                .results()
+                .map(it -> " of `" + it.group(1).replace('`', '\'') + "`")
+                .findFirst();
         return (isSerializable() ? "a serializable " : "a ")
                 + method
                 + keys.orElse("")
@@ -97,14 +90,9 @@ public record ServedRequest(String node, String method, boolean ok, String conte
     }
 
     private static String unescape(String text) {
-        var bytes =
-                ESCAPE.matcher(text)
-                        .replaceAll(
-                                it ->
-                                        Matcher.quoteReplacement(
-                                                it.group(1).matches("[0-3][0-7]{2}|[nrt]")
-                                                        ? it.group().translateEscapes()
-                                                        : it.group(1)));
+        var bytes = ESCAPE.matcher(text)
+                .replaceAll(it -> Matcher.quoteReplacement(
+                        it.group(1).matches("[0-3][0-7]{2}|[nrt]") ? it.group().translateEscapes() : it.group(1)));
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
     }
 }

@@ -12,8 +12,7 @@ import turtlelab.common.text.Printable;
  * @param subject the key or metric
  * @param when clauses that must hold in that state; may be empty
  */
-public record StateCapture(Source source, String subject, String node, Clauses when)
-        implements ValueCapture {
+public record StateCapture(Source source, String subject, String node, Clauses when) implements ValueCapture {
     /** What is captured. */
     public enum Source {
         VALUE,
@@ -25,12 +24,8 @@ public record StateCapture(Source source, String subject, String node, Clauses w
     @Override
     public Optional<String> from(List<LessonObservation> history) {
         return history.reversed().stream()
-                .filter(
-                        it ->
-                                when.hold(
-                                        List.of(it),
-                                        history.getFirst().scene(),
-                                        new LessonPlaceholders(it.scene(), Map.of())))
+                .filter(it -> when.hold(
+                        List.of(it), history.getFirst().scene(), new LessonPlaceholders(it.scene(), Map.of())))
                 .flatMap(it -> in(it.scene()).stream())
                 .findFirst()
                 .map(it -> Printable.line(it, " "));
@@ -47,12 +42,11 @@ public record StateCapture(Source source, String subject, String node, Clauses w
 
     /** Clauses that make the lab's observer measure what this needs. */
     public Stream<Clauses> clauses() {
-        var keyword =
-                switch (source) {
-                    case VALUE, MOD_REVISION -> CheckKeyword.KEY;
-                    case METRIC -> CheckKeyword.METRIC;
-                    case LEASE -> CheckKeyword.LEASED;
-                };
+        var keyword = switch (source) {
+            case VALUE, MOD_REVISION -> CheckKeyword.KEY;
+            case METRIC -> CheckKeyword.METRIC;
+            case LEASE -> CheckKeyword.LEASED;
+        };
         return Stream.of(when, new Clauses(Map.of(keyword, subject)));
     }
 }

@@ -33,17 +33,15 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
         int reached = -1;
         for (var condition : conditions) {
             var when = condition.when();
-            int found =
-                    switch (when) {
-                        case NOW, NOT_NOW -> first(condition.clauses(), observations.size() - 1);
-                        case ONCE, NEVER -> first(condition.clauses(), 0);
-                        case LATER -> first(condition.clauses(), reached + 1);
-                    };
+            int found = switch (when) {
+                case NOW, NOT_NOW -> first(condition.clauses(), observations.size() - 1);
+                case ONCE, NEVER -> first(condition.clauses(), 0);
+                case LATER -> first(condition.clauses(), reached + 1);
+            };
             if (when == StepCondition.When.ONCE || when == StepCondition.When.LATER) {
                 reached = found;
             }
-            boolean isForbidden =
-                    when == StepCondition.When.NEVER || when == StepCondition.When.NOT_NOW;
+            boolean isForbidden = when == StepCondition.When.NEVER || when == StepCondition.When.NOT_NOW;
             if ((found < observations.size()) == isForbidden) {
                 unmet.add(condition);
             }
@@ -54,16 +52,14 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
     /** What was observed in place of these clauses; may be empty. */
     public String describe(Clauses clauses) {
         var context =
-                new CheckContext(
-                        clauses, observations, observations.getFirst().scene(), placeholders);
-        var phrases =
-                clauses.values().keySet().stream()
-                        .sorted()
-                        .map(context::test)
-                        .filter(it -> !it.holds() && !it.observed().isEmpty())
-                        .map(CheckResult::observed)
-                        .distinct()
-                        .toList();
+                new CheckContext(clauses, observations, observations.getFirst().scene(), placeholders);
+        var phrases = clauses.values().keySet().stream()
+                .sorted()
+                .map(context::test)
+                .filter(it -> !it.holds() && !it.observed().isEmpty())
+                .map(CheckResult::observed)
+                .distinct()
+                .toList();
         return phrases.isEmpty() ? "" : "Observed: " + String.join("; ", phrases) + ".";
     }
 

@@ -23,10 +23,9 @@ final class StoreChecks {
         if (context.has(CheckKeyword.REQUEST)) {
             return CheckResult.of(context.request().covers(key));
         }
-        boolean holds =
-                context.has(CheckKeyword.WRITE)
-                        ? context.command().words().contains(key)
-                        : context.has(CheckKeyword.VALUE) || context.lab().keys().containsKey(key);
+        boolean holds = context.has(CheckKeyword.WRITE)
+                ? context.command().words().contains(key)
+                : context.has(CheckKeyword.VALUE) || context.lab().keys().containsKey(key);
         return new CheckResult(holds, describeKey(context.lab(), key));
     }
 
@@ -34,10 +33,9 @@ final class StoreChecks {
     static CheckResult testValue(CheckContext context, String value) {
         var key = context.expand(CheckKeyword.KEY);
         var stored = context.lab().keys().get(key);
-        boolean holds =
-                stored == null
-                        ? value.equals(NONE) && !context.lab().leader().isEmpty()
-                        : !value.equals(NONE) && ClauseSyntax.orNot(value, stored::equals);
+        boolean holds = stored == null
+                ? value.equals(NONE) && !context.lab().leader().isEmpty()
+                : !value.equals(NONE) && ClauseSyntax.orNot(value, stored::equals);
         return new CheckResult(holds, describeKey(context.lab(), key));
     }
 
@@ -53,32 +51,24 @@ final class StoreChecks {
                 value::equals);
     }
 
-    static Map<String, ?> measurePrevious(
-            LabReader lab, Function<CheckKeyword, List<String>> values) {
+    static Map<String, ?> measurePrevious(LabReader lab, Function<CheckKeyword, List<String>> values) {
         var facts = new HashMap<String, String>();
         for (var key : values.apply(CheckKeyword.KEY)) {
             var current = lab.read(RangeQuery.of(key)).flatMap(RemoteKeySpace.Items::first);
             current.flatMap(it -> lab.read(RangeQuery.of(key).at(it.modified() - 1)))
                     .flatMap(RemoteKeySpace.Items::first)
-                    .ifPresent(
-                            it ->
-                                    facts.put(
-                                            LabFact.PREVIOUS.key(key),
-                                            ObservedLab.shorten(it.value())));
+                    .ifPresent(it -> facts.put(LabFact.PREVIOUS.key(key), ObservedLab.shorten(it.value())));
         }
         return facts;
     }
 
     static CheckResult testLeased(CheckContext context, String value) {
         return CheckResult.ofFact(
-                "has a lease",
-                context.lab().fact(LabFact.LEASED, context.beside(CheckKeyword.KEY)),
-                value::equals);
+                "has a lease", context.lab().fact(LabFact.LEASED, context.beside(CheckKeyword.KEY)), value::equals);
     }
 
     /** Finds the lease with the longest remaining TTL, and its ID as etcdctl prints it. */
-    static Map<String, ?> measureLeases(
-            LabReader lab, Function<CheckKeyword, List<String>> values) {
+    static Map<String, ?> measureLeases(LabReader lab, Function<CheckKeyword, List<String>> values) {
         if (lab.leader().isEmpty()) {
             return Map.of();
         }
@@ -91,10 +81,9 @@ final class StoreChecks {
         } catch (IOException | GatewayException _) {
             return Map.of();
         }
-        return LabFact.LEASE.of(
-                remaining.keySet().stream()
-                        .max(Comparator.comparing(remaining::get))
-                        .map("%016x"::formatted));
+        return LabFact.LEASE.of(remaining.keySet().stream()
+                .max(Comparator.comparing(remaining::get))
+                .map("%016x"::formatted));
     }
 
     static CheckResult testPrefix(CheckContext context, String prefix) {
@@ -104,8 +93,7 @@ final class StoreChecks {
                 context.beside(CheckKeyword.AMOUNT));
     }
 
-    static Map<String, ?> measurePrefixes(
-            LabReader lab, Function<CheckKeyword, List<String>> values) {
+    static Map<String, ?> measurePrefixes(LabReader lab, Function<CheckKeyword, List<String>> values) {
         var facts = new HashMap<String, Long>();
         for (var prefix : values.apply(CheckKeyword.PREFIX)) {
             lab.read(RangeQuery.ofPrefix(prefix).countOnly())
@@ -126,9 +114,7 @@ final class StoreChecks {
         long millis = context.lab().writeMillis();
         return millis < 0
                 ? new CheckResult(false, "a test write failed")
-                : new CheckResult(
-                        Amount.parse(amount).matches(millis),
-                        "a test write took " + millis + " ms");
+                : new CheckResult(Amount.parse(amount).matches(millis), "a test write took " + millis + " ms");
     }
 
     /** The check that an access is {@code allowed}, or {@code denied}. */
@@ -136,23 +122,13 @@ final class StoreChecks {
         return CheckDefinition.state(
                         ClauseSyntax.ACCESS,
                         (context, access) ->
-                                CheckResult.ofFact(
-                                        access,
-                                        context.lab().fact(LabFact.ACCESS, access),
-                                        outcome::equals))
-                .measuredBy(
-                        (lab, values) -> {
-                            var facts = new HashMap<String, String>();
-                            for (var access :
-                                    values.apply(CheckKeyword.parse(outcome).orElseThrow())) {
-                                lab.leader()
-                                        .ifPresent(
-                                                it ->
-                                                        facts.put(
-                                                                LabFact.ACCESS.key(access),
-                                                                lab.tryAccess(it, access)));
-                            }
-                            return facts;
-                        });
+                                CheckResult.ofFact(access, context.lab().fact(LabFact.ACCESS, access), outcome::equals))
+                .measuredBy((lab, values) -> {
+                    var facts = new HashMap<String, String>();
+                    for (var access : values.apply(CheckKeyword.parse(outcome).orElseThrow())) {
+                        lab.leader().ifPresent(it -> facts.put(LabFact.ACCESS.key(access), lab.tryAccess(it, access)));
+                    }
+                    return facts;
+                });
     }
 }

@@ -20,26 +20,18 @@ public final class AgendaParser {
     public static Agenda parse(String file, String text) {
         var root = LessonYaml.root(file, text);
         root.allow(List.of("title", "begin", "pack", "items"));
-        var begin =
-                root.get("begin")
-                        .map(
-                                it ->
-                                        matching(
-                                                it,
-                                                "([01]?[0-9]|2[0-3]):[0-5][0-9]",
-                                                "a time such as \"9:00\""))
-                        .orElse("9:00");
+        var begin = root.get("begin")
+                .map(it -> matching(it, "([01]?[0-9]|2[0-3]):[0-5][0-9]", "a time such as \"9:00\""))
+                .orElse("9:00");
         return new Agenda(
                 root.get("title").text(),
                 LocalTime.parse(begin.length() == 4 ? "0" + begin : begin),
                 root.get("pack")
-                        .map(
-                                it ->
-                                        matching(
-                                                it,
-                                                "[a-z0-9][a-z0-9-]*\\.zip",
-                                                "a pack beside this file, such as course.zip")),
-                root.get("items").nonEmptyItems().stream().map(AgendaParser::item).toList());
+                        .map(it -> matching(
+                                it, "[a-z0-9][a-z0-9-]*\\.zip", "a pack beside this file, such as course.zip")),
+                root.get("items").nonEmptyItems().stream()
+                        .map(AgendaParser::item)
+                        .toList());
     }
 
     private static Agenda.Item item(LessonYaml yaml) {
@@ -51,19 +43,13 @@ public final class AgendaParser {
         var kind = kinds.getFirst();
         if (kind.equals("break")) {
             yaml.allow(kinds);
-            return new Agenda.Item(
-                    kind, "", "", Optional.of(yaml.get(kind).number(1, MAX_MINUTES)));
+            return new Agenda.Item(kind, "", "", Optional.of(yaml.get(kind).number(1, MAX_MINUTES)));
         }
         return new Agenda.Item(
                 kind,
                 matching(yaml.get(kind), RawLesson.FOLDER, "a name"),
                 yaml.get("engine")
-                        .map(
-                                it ->
-                                        matching(
-                                                it,
-                                                "turtled|etcd(@[0-9.]+)?",
-                                                "turtled, etcd or etcd@VERSION"))
+                        .map(it -> matching(it, "turtled|etcd(@[0-9.]+)?", "turtled, etcd or etcd@VERSION"))
                         .orElse(""),
                 yaml.get("minutes").map(it -> it.number(1, MAX_MINUTES)));
     }

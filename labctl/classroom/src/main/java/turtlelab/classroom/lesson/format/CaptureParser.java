@@ -11,16 +11,15 @@ import turtlelab.classroom.lesson.check.ValueCapture;
 
 /** A parser for the {@code learn} section of a lesson. */
 final class CaptureParser {
-    private static final Map<String, StateCapture.Source> SOURCES =
-            Map.of(
-                    "value-of",
-                    StateCapture.Source.VALUE,
-                    "revision-of",
-                    StateCapture.Source.MOD_REVISION,
-                    "metric",
-                    StateCapture.Source.METRIC,
-                    "lease",
-                    StateCapture.Source.LEASE);
+    private static final Map<String, StateCapture.Source> SOURCES = Map.of(
+            "value-of",
+            StateCapture.Source.VALUE,
+            "revision-of",
+            StateCapture.Source.MOD_REVISION,
+            "metric",
+            StateCapture.Source.METRIC,
+            "lease",
+            StateCapture.Source.LEASE);
 
     private CaptureParser() {}
 

@@ -14,17 +14,15 @@ import turtlelab.classroom.lesson.check.StepCondition;
 final class ConditionParser {
     private static final List<String> KEYWORDS =
             Stream.of(CheckKeyword.values()).map(CheckKeyword::toString).toList();
-    private static final List<String> KEYS =
-            List.of("now", "not-now", "once", "later", "never", "else", "engine");
+    private static final List<String> KEYS = List.of("now", "not-now", "once", "later", "never", "else", "engine");
 
     private ConditionParser() {}
 
     static StepCondition condition(LessonYaml yaml) {
         yaml.allow(KEYS);
-        var whens =
-                Stream.of(StepCondition.When.values())
-                        .filter(it -> yaml.get(it.toString()).isPresent())
-                        .toList();
+        var whens = Stream.of(StepCondition.When.values())
+                .filter(it -> yaml.get(it.toString()).isPresent())
+                .toList();
         if (whens.size() != 1) {
             throw yaml.error("a condition has one of now, not-now, once, later and never");
         }
@@ -40,8 +38,7 @@ final class ConditionParser {
 
     /** Parses clauses about the current state. */
     static Clauses state(LessonYaml yaml) {
-        return clauses(
-                yaml, CheckKeyword::needsEvent, "'%s' is about an event: use it under 'once'");
+        return clauses(yaml, CheckKeyword::needsEvent, "'%s' is about an event: use it under 'once'");
     }
 
     private static Clauses past(LessonYaml yaml) {
@@ -62,10 +59,8 @@ final class ConditionParser {
             throw yaml.error("the condition is empty: add a clause such as { healthy: 3 }");
         }
         if (values.containsKey(CheckKeyword.RESULT)
-                && !values.getOrDefault(CheckKeyword.REQUEST, "")
-                        .matches("get|put|del|txn|write")) {
-            throw yaml.get("result")
-                    .error("only key-value requests have a result: check the effect instead");
+                && !values.getOrDefault(CheckKeyword.REQUEST, "").matches("get|put|del|txn|write")) {
+            throw yaml.get("result").error("only key-value requests have a result: check the effect instead");
         }
         return new Clauses(Map.copyOf(values));
     }
@@ -73,11 +68,10 @@ final class ConditionParser {
     private static String value(CheckKeyword keyword, LessonYaml all) {
         var yaml = all.get(keyword.toString());
         var value = valid(keyword, yaml);
-        var companions = keyword.companions().stream().map(CheckKeyword::toString).toList();
+        var companions =
+                keyword.companions().stream().map(CheckKeyword::toString).toList();
         if (!companions.isEmpty() && Collections.disjoint(companions, all.keys())) {
-            throw yaml.error(
-                    "'%s' needs '%s' beside it"
-                            .formatted(keyword, String.join("' or '", companions)));
+            throw yaml.error("'%s' needs '%s' beside it".formatted(keyword, String.join("' or '", companions)));
         }
         return value;
     }

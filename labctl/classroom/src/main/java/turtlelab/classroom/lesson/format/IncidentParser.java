@@ -18,59 +18,45 @@ final class IncidentParser {
     static final String SECTION = "incident";
     static final List<String> HEADINGS = List.of("pager", "cause", "repair", "worse");
 
-    private static final List<String> FILE_KEYS =
-            List.of("title", "minutes", "needs", "start", "learn", SECTION);
+    private static final List<String> FILE_KEYS = List.of("title", "minutes", "needs", "start", "learn", SECTION);
     private static final List<String> KEYS =
-            List.of(
-                    "par-steps",
-                    "loses-orders",
-                    "canary",
-                    "symptoms",
-                    "check",
-                    "hints",
-                    "solve",
-                    "signs");
+            List.of("par-steps", "loses-orders", "canary", "symptoms", "check", "hints", "solve", "signs");
     private static final int MIN_NODES = 3;
     private static final int MAX_MINUTES = 60;
     private static final int MAX_STEPS = 100;
 
     private IncidentParser() {}
 
-    static IncidentDefinition read(
-            String name, LessonYaml root, LessonText text, IncidentRoles roles) {
+    static IncidentDefinition read(String name, LessonYaml root, LessonText text, IncidentRoles roles) {
         root.allow(FILE_KEYS);
         var yaml = root.get(SECTION);
         yaml.allow(KEYS);
         var incident = describe(name, root, text);
-        var symptoms =
-                yaml.get("symptoms").nonEmptyItems().stream()
-                        .map(ConditionParser::condition)
-                        .toList();
-        var check =
-                yaml.get("check").items().stream().map(IncidentParser::repairCondition).toList();
+        var symptoms = yaml.get("symptoms").nonEmptyItems().stream()
+                .map(ConditionParser::condition)
+                .toList();
+        var check = yaml.get("check").items().stream()
+                .map(IncidentParser::repairCondition)
+                .toList();
         var _ = yaml.get("solve").nonEmptyItems();
-        var steps =
-                List.of(
-                        step("symptoms", symptoms, List.of()),
-                        step("repair", check, LessonLineParser.all(yaml.get("solve"))));
-        var lesson =
-                new Lesson(
-                        name,
-                        incident.headline(),
-                        "",
-                        RawLesson.requirements(root),
-                        "",
-                        incident.par().minutes(),
-                        Optional.empty(),
-                        setup(root.get("start")),
-                        CaptureParser.all(root.get("learn")),
-                        steps,
-                        "",
-                        true);
-        boolean losesOrders =
-                yaml.get("loses-orders")
-                        .map(it -> it.oneOf("value", List.of("true", "false")).equals("true"))
-                        .orElse(false);
+        var steps = List.of(
+                step("symptoms", symptoms, List.of()), step("repair", check, LessonLineParser.all(yaml.get("solve"))));
+        var lesson = new Lesson(
+                name,
+                incident.headline(),
+                "",
+                RawLesson.requirements(root),
+                "",
+                incident.par().minutes(),
+                Optional.empty(),
+                setup(root.get("start")),
+                CaptureParser.all(root.get("learn")),
+                steps,
+                "",
+                true);
+        boolean losesOrders = yaml.get("loses-orders")
+                .map(it -> it.oneOf("value", List.of("true", "false")).equals("true"))
+                .orElse(false);
         return new IncidentDefinition(
                 lesson,
                 incident,
@@ -82,11 +68,12 @@ final class IncidentParser {
 
     private static Incident describe(String name, LessonYaml root, LessonText text) {
         var yaml = root.get(SECTION);
-        var par =
-                new Incident.Par(
-                        root.get("minutes").number(1, MAX_MINUTES),
-                        yaml.get("par-steps").number(1, MAX_STEPS));
-        var signs = yaml.get("signs").nonEmptyItems().stream().map(IncidentParser::sign).toList();
+        var par = new Incident.Par(
+                root.get("minutes").number(1, MAX_MINUTES),
+                yaml.get("par-steps").number(1, MAX_STEPS));
+        var signs = yaml.get("signs").nonEmptyItems().stream()
+                .map(IncidentParser::sign)
+                .toList();
         return new Incident(
                 name,
                 root.get("title").text(),
@@ -94,17 +81,13 @@ final class IncidentParser {
                 par,
                 yaml.get("hints").nonEmptyItems().stream().map(LessonYaml::text).toList(),
                 new Incident.Debrief(
-                        paragraph(text, "cause"),
-                        signs,
-                        paragraph(text, "repair"),
-                        paragraph(text, "worse")));
+                        paragraph(text, "cause"), signs, paragraph(text, "repair"), paragraph(text, "worse")));
     }
 
     private static LessonSetup setup(LessonYaml yaml) {
         var setup = LessonSetupParser.read(yaml);
         if (setup.size() < MIN_NODES) {
-            throw yaml.error(
-                    "an incident needs three nodes or more: write 'nodes: 3' under 'start'");
+            throw yaml.error("an incident needs three nodes or more: write 'nodes: 3' under 'start'");
         }
         for (var key : List.of("serve", "first", "engine")) {
             if (yaml.get(key).isPresent()) {
@@ -126,11 +109,12 @@ final class IncidentParser {
     private static Incident.Symptom sign(LessonYaml yaml) {
         yaml.allow(List.of("command", "matches", "shows"));
         return new Incident.Symptom(
-                yaml.get("command").text(), yaml.get("matches").text(), yaml.get("shows").text());
+                yaml.get("command").text(),
+                yaml.get("matches").text(),
+                yaml.get("shows").text());
     }
 
-    private static LessonStep step(
-            String name, List<StepCondition> check, List<LessonLine> solution) {
+    private static LessonStep step(String name, List<StepCondition> check, List<LessonLine> solution) {
         return new LessonStep(
                 name,
                 "",

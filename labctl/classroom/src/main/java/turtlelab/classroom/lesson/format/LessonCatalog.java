@@ -16,7 +16,8 @@ import turtlelab.common.base.IoErrors;
 /** A collection of lessons, ordered by directory name. */
 public record LessonCatalog(List<RawLesson> sources) {
     public LessonCatalog {
-        sources = sources.stream().sorted(Comparator.comparing(RawLesson::folder)).toList();
+        sources =
+                sources.stream().sorted(Comparator.comparing(RawLesson::folder)).toList();
     }
 
     /**
@@ -29,37 +30,28 @@ public record LessonCatalog(List<RawLesson> sources) {
             var catalog = Files.isDirectory(path) ? inFolder(path) : LessonPack.read(path);
             if (catalog.sources.isEmpty()) {
                 throw new InvalidLessonException(
-                        "%s holds no %s: `labctl lesson new` makes one"
-                                .formatted(path, RawLesson.RULES));
+                        "%s holds no %s: `labctl lesson new` makes one".formatted(path, RawLesson.RULES));
             }
             return catalog;
         } catch (DecodedText.UnreadableException e) {
             throw new InvalidLessonException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new InvalidLessonException(
-                    "cannot read %s: %s".formatted(path, IoErrors.describe(e)));
+            throw new InvalidLessonException("cannot read %s: %s".formatted(path, IoErrors.describe(e)));
         }
     }
 
     /** Loads the lesson files named {@code FOLDER/FILE} and ignores the rest. */
     public static LessonCatalog of(String location, Map<String, String> files) {
         var folders = new HashMap<String, Map<String, String>>();
-        files.forEach(
-                (name, text) -> {
-                    if (isLessonFile(name)) {
-                        var parts = name.split("/", -1);
-                        folders.computeIfAbsent(parts[0], _ -> new TreeMap<>()).put(parts[1], text);
-                    }
-                });
-        return new LessonCatalog(
-                folders.entrySet().stream()
-                        .map(
-                                it ->
-                                        new RawLesson(
-                                                it.getKey(),
-                                                location + "/" + it.getKey(),
-                                                it.getValue()))
-                        .toList());
+        files.forEach((name, text) -> {
+            if (isLessonFile(name)) {
+                var parts = name.split("/", -1);
+                folders.computeIfAbsent(parts[0], _ -> new TreeMap<>()).put(parts[1], text);
+            }
+        });
+        return new LessonCatalog(folders.entrySet().stream()
+                .map(it -> new RawLesson(it.getKey(), location + "/" + it.getKey(), it.getValue()))
+                .toList());
     }
 
     static boolean isLessonFile(String name) {
@@ -90,8 +82,7 @@ public record LessonCatalog(List<RawLesson> sources) {
             var own = String.valueOf(file.getFileName());
             if (own.matches(RawLesson.FILE)) {
                 if (Files.isSymbolicLink(file)) {
-                    throw new InvalidLessonException(
-                            file + " is a link: put the file itself there");
+                    throw new InvalidLessonException(file + " is a link: put the file itself there");
                 }
                 files.put(own, DecodedText.read(file).text());
             }
@@ -117,11 +108,9 @@ public record LessonCatalog(List<RawLesson> sources) {
     public Optional<RawLesson> find(String query) {
         var number = query.matches("[0-9]+") ? "0*" + query.replaceFirst("^0+", "") + "-.*" : "";
         return sources.stream()
-                .filter(
-                        it ->
-                                it.name().equals(query)
-                                        || it.folder().equals(query)
-                                        || it.folder().matches(number))
+                .filter(it -> it.name().equals(query)
+                        || it.folder().equals(query)
+                        || it.folder().matches(number))
                 .findFirst();
     }
 

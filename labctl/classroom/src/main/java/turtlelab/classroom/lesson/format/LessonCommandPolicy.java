@@ -11,16 +11,12 @@ public record LessonCommandPolicy(LessonScope scope) {
     /** The programs besides labctl. */
     public static final Set<String> CLIENTS = Set.of("etcdctl", "etcdutl", "kubectl");
 
-    private static final Set<String> LABCTL =
-            words(
-                    """
+    private static final Set<String> LABCTL = words("""
                     up down start stop restart kill pause resume add replace status logs config
                     doctor fault check time ctl quorum what-if join discovery dns dns-cluster auto
                     certs incident kube
                     """);
-    private static final Set<String> ETCDCTL =
-            words(
-                    """
+    private static final Set<String> ETCDCTL = words("""
                     alarm auth check cluster-health compact compaction defrag del downgrade elect
                     endpoint get hashkv help lease lock ls member mk mkdir move-leader put rm rmdir
                     role set setdir snapshot txn update updatedir user version watch
@@ -35,8 +31,7 @@ public record LessonCommandPolicy(LessonScope scope) {
     public boolean check(List<String> args) {
         var command = args.getFirst();
         if (!LABCTL.contains(command) && !CLIENTS.contains(command)) {
-            throw new RefusedLineException(
-                    InvalidLessonException.unknown("command for a lesson", command, LABCTL));
+            throw new RefusedLineException(InvalidLessonException.unknown("command for a lesson", command, LABCTL));
         }
         var rest = args.subList(1, args.size());
         var flags = new LessonFlagPolicy(scope, command);
@@ -45,9 +40,7 @@ public record LessonCommandPolicy(LessonScope scope) {
         }
         rest.forEach(it -> require(!it.startsWith("@"), it)); // picocli would read that file
         if (command.equals("time")) { // its own flags only select messages
-            rest.stream()
-                    .filter(it -> it.matches("--(lab|seat|driver).*"))
-                    .forEach(it -> flags.operands(List.of(it)));
+            rest.stream().filter(it -> it.matches("--(lab|seat|driver).*")).forEach(it -> flags.operands(List.of(it)));
             return false;
         }
         var operands = flags.operands(rest);
@@ -58,16 +51,13 @@ public record LessonCommandPolicy(LessonScope scope) {
             case "dns", "auto" -> checkAddressesAmong(afterVerb);
             case "kube" -> afterVerb.forEach(it -> require(false, it));
             case "kubectl" ->
-                    require(
-                            String.join(" ", rest)
-                                    .matches(
-                                            "(?s)(get|describe|delete|label|create"
-                                                    + " (configmap|secret generic|namespace)) .*"),
-                            String.join(" ", args));
+                require(
+                        String.join(" ", rest)
+                                .matches("(?s)(get|describe|delete|label|create"
+                                        + " (configmap|secret generic|namespace)) .*"),
+                        String.join(" ", args));
             case "fault" ->
-                    afterVerb.stream()
-                            .filter(_ -> operands.contains("script"))
-                            .forEach(flags::checkScript);
+                afterVerb.stream().filter(_ -> operands.contains("script")).forEach(flags::checkScript);
             default -> operands.forEach(it -> require(!it.contains("/"), it));
         }
         return command.matches("dns|discovery") && operands.contains("serve");
@@ -80,8 +70,7 @@ public record LessonCommandPolicy(LessonScope scope) {
         var second = operands.size() > 1 ? operands.get(1) : "";
         if (verb.matches("snapshot|lease")
                 && !second.isEmpty()
-                && Stream.of("restore", "keep-alive")
-                        .anyMatch(it -> it.startsWith(second) && !it.equals(second))) {
+                && Stream.of("restore", "keep-alive").anyMatch(it -> it.startsWith(second) && !it.equals(second))) {
             throw new RefusedLineException("write '%s' in full".formatted(second));
         }
 
@@ -91,17 +80,14 @@ public record LessonCommandPolicy(LessonScope scope) {
             case "hashkv" -> operands.stream().skip(1).forEach(scope::checkFile);
             case "snapshot" -> {
                 operands.stream().skip(2).forEach(scope::checkFile);
-                if (operands.contains("restore")
-                        && args.stream().noneMatch(it -> it.startsWith("--data-dir"))) {
+                if (operands.contains("restore") && args.stream().noneMatch(it -> it.startsWith("--data-dir"))) {
                     throw new RefusedLineException("a restore needs --data-dir {scratch}/NAME");
                 }
             }
             default -> {}
         }
         return verb.matches("watch|lock|elect")
-                || (verb.equals("lease")
-                        && operands.contains("keep-alive")
-                        && !args.contains("--once"));
+                || (verb.equals("lease") && operands.contains("keep-alive") && !args.contains("--once"));
     }
 
     private void checkAddressesAmong(List<String> operands) {

@@ -9,9 +9,7 @@ import java.util.TreeSet;
 
 /** The allow list of flags in a lesson's commands. A flag that is not listed is refused. */
 record LessonFlagPolicy(LessonScope scope, String command) {
-    private static final Set<String> SWITCHES =
-            words(
-                    """
+    private static final Set<String> SWITCHES = words("""
                     --all --allow-destructive --clients --cluster --controllers --count-only --debug
                     --detail --dir --dry-run --explain --export --force --force-new-cluster
                     --from-key --give-up --help --hex --ignore-lease --ignore-value --json --keys
@@ -20,9 +18,7 @@ record LessonFlagPolicy(LessonScope scope, String command) {
                     --progress-notify --quorum --random --recursive --replace --scripts --show
                     --skip-hash-check --sort --ssl --tls --verbose --voter --with-index -h -p -r
                     """);
-    private static final Set<String> WITH_VALUE =
-            words(
-                    """
+    private static final Set<String> WITH_VALUE = words("""
                     --add --as --bump-revision --cluster-size --command-timeout --consistency --days
                     --dead-after --delay --dial-timeout --dns-timeout --domain --down --drop-every
                     --engine --every --expect --fail-every --for --format --from-literal --hosts
@@ -35,9 +31,7 @@ record LessonFlagPolicy(LessonScope scope, String command) {
                     --write-out -n -w
                     --sin
                     """);
-    private static final Set<String> ADDRESSES =
-            words(
-                    """
+    private static final Set<String> ADDRESSES = words("""
                     --advertise --discovery --dns-server --endpoint --endpoints
                     --initial-advertise-peer-urls --initial-cluster --listen --peer-urls --peers
                     --seeds --server -C
@@ -74,14 +68,12 @@ record LessonFlagPolicy(LessonScope scope, String command) {
     private boolean isSwitch(String flag, List<String> before) {
         if (command.matches("ctl|etcdctl|etcdutl") && before.isEmpty()) {
             // Any other would swallow the next word, and hide the real subcommand from us.
-            return flag.matches("--debug|--hex|--help")
-                    || (command.equals("ctl") && flag.equals("--no-sync"));
+            return flag.matches("--debug|--hex|--help") || (command.equals("ctl") && flag.equals("--no-sync"));
         }
         return switch (flag) {
             case "--clients", "--prefix" -> !command.equals("check");
             case "--", "--interactive", "-i" ->
-                    command.matches("ctl|etcdctl")
-                            && before.getFirst().matches("put|get|del|set|txn|user");
+                command.matches("ctl|etcdctl") && before.getFirst().matches("put|get|del|set|txn|user");
             default -> SWITCHES.contains(flag);
         };
     }
@@ -89,8 +81,7 @@ record LessonFlagPolicy(LessonScope scope, String command) {
     private void check(String flag, String value) {
         switch (flag) {
             case "--lab", "--seat" ->
-                    throw new RefusedLineException(
-                            "a lesson acts on the learner's lab: leave out --lab and --seat");
+                throw new RefusedLineException("a lesson acts on the learner's lab: leave out --lab and --seat");
             case "--data-dir", "--data-from", "--history", "--html" -> scope.checkFile(value);
             case "--cacert", "--cert", "--key" -> scope.checkCertificate(value);
             case "--faults" -> checkScript(value);
@@ -120,8 +111,7 @@ record LessonFlagPolicy(LessonScope scope, String command) {
             case "--binary" -> !value.isEmpty() && value.equals(scope.newerEtcd());
             case "--driver" -> value.equals("local");
             case "--discovery-srv" -> command.equals("join") && value.endsWith(".test");
-            case "--raw" ->
-                    value.matches("/api/v1/namespaces/[a-z-]+/(configmaps|secrets)[\\w?=&/-]*");
+            case "--raw" -> value.matches("/api/v1/namespaces/[a-z-]+/(configmaps|secrets)[\\w?=&/-]*");
             case "-o", "--output" -> value.matches("[a-z]+");
             case "--clients", "--prefix" -> command.equals("check");
             default -> WITH_VALUE.contains(flag);

@@ -18,8 +18,7 @@ public final class LessonLineParser {
     private static final Pattern PIPED = Pattern.compile("printf '([^'%]*)' \\| (.*)");
     private static final Pattern CURL =
             Pattern.compile("curl -s (\\S+/(?:metrics|health|version))(?: \\| grep (\\w+))?");
-    private static final Pattern TYPED_CURL =
-            Pattern.compile("curl (?:-s )?([^-\\s]\\S*)(?: \\| grep (\\w+))?");
+    private static final Pattern TYPED_CURL = Pattern.compile("curl (?:-s )?([^-\\s]\\S*)(?: \\| grep (\\w+))?");
     private static final List<String> KINDS =
             List.of("run", "fails", "until", "background", "answer", "input", "input-kb");
     private static final int MAX_INPUT_KB = 2000;
@@ -45,20 +44,15 @@ public final class LessonLineParser {
     public static LessonLine ofTyped(String text) {
         var curl = TYPED_CURL.matcher(text);
         if (curl.matches()) {
-            return new LessonLine.HttpGet(
-                    curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
+            return new LessonLine.HttpGet(curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
         }
         var piped = PIPED.matcher(text);
         var input = piped.matches() ? piped.group(1).replace("\\n", "\n") : "";
-        var command =
-                (piped.matches() ? piped.group(2) : text)
-                        .replaceAll("^time +| *&$", "")
-                        .replaceFirst("^\\S*/(?=(labctl|etcdctl|etcdutl) )", "");
+        var command = (piped.matches() ? piped.group(2) : text)
+                .replaceAll("^time +| *&$", "")
+                .replaceFirst("^\\S*/(?=(labctl|etcdctl|etcdutl) )", "");
         var run =
-                new LessonLine.Run(
-                        args(command.matches("\\w+(ctl|utl)") ? command + " help" : command),
-                        false,
-                        input);
+                new LessonLine.Run(args(command.matches("\\w+(ctl|utl)") ? command + " help" : command), false, input);
         return text.startsWith("time ") ? new LessonLine.Timed(run) : run;
     }
 
@@ -99,36 +93,28 @@ public final class LessonLineParser {
     }
 
     private static LessonLine operation(LessonYaml yaml, LabOperation kind) {
-        yaml.allow(
-                kind.takesCount() ? List.of(kind.toString(), "times") : List.of(kind.toString()));
+        yaml.allow(kind.takesCount() ? List.of(kind.toString(), "times") : List.of(kind.toString()));
         if (kind.needsShop() && !yaml.isInIncident()) {
             throw yaml.error("only an incident has a shop: remove '%s'".formatted(kind));
         }
         var subject = yaml.get(kind.toString());
         return new LessonLine.Operation(
                 kind,
-                kind.takesKey()
-                        ? subject.text()
-                        : ConditionParser.valid(CheckKeyword.NODE, subject),
+                kind.takesKey() ? subject.text() : ConditionParser.valid(CheckKeyword.NODE, subject),
                 yaml.get("times").map(it -> it.number(1, MAX_TIMES)).orElse(1));
     }
 
     private static String input(LessonYaml yaml) {
         return yaml.get("input").map(LessonYaml::text).orElse("")
                 + "x"
-                        .repeat(
-                                yaml.get("input-kb")
-                                        .map(it -> 1000 * it.number(1, MAX_INPUT_KB))
-                                        .orElse(0));
+                        .repeat(yaml.get("input-kb")
+                                .map(it -> 1000 * it.number(1, MAX_INPUT_KB))
+                                .orElse(0));
     }
 
     private static LessonLine command(LessonYaml yaml, String kind, String input) {
         try {
-            var line =
-                    parse(
-                            yaml.text() + (kind.equals("background") ? " &" : ""),
-                            kind.equals("fails"),
-                            input);
+            var line = parse(yaml.text() + (kind.equals("background") ? " &" : ""), kind.equals("fails"), input);
             if (line instanceof LessonLine.Background && yaml.isInIncident()) {
                 throw yaml.error("an incident has no background client but its shop: remove it");
             }
@@ -142,8 +128,7 @@ public final class LessonLineParser {
         var curl = CURL.matcher(text);
         if (curl.matches() && !fails) {
             LessonScope.UNEXPANDED.checkAddresses(curl.group(1));
-            return new LessonLine.HttpGet(
-                    curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
+            return new LessonLine.HttpGet(curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
         }
         var piped = PIPED.matcher(text);
         if (piped.matches() && input.isEmpty()) {
@@ -154,8 +139,7 @@ public final class LessonLineParser {
         boolean inBackground = text.endsWith(" &");
         if (neverExits(run.args()) && !inBackground) {
             throw new RefusedLineException(
-                    "this command never exits: put it under "
-                            + (isClient ? "'background'" : "'serve' in 'start'"));
+                    "this command never exits: put it under " + (isClient ? "'background'" : "'serve' in 'start'"));
         }
         if (inBackground && !isClient) {
             throw new RefusedLineException("only etcdctl and `labctl ctl` run in the background");
@@ -175,29 +159,24 @@ public final class LessonLineParser {
             throw new RefusedLineException("a quote is not closed: close it");
         }
         if (SHELL_SYNTAX.matcher(unquoted).find()) {
-            throw new RefusedLineException(
-                    "no shell reads this line: write one command, without | & ; < > $");
+            throw new RefusedLineException("no shell reads this line: write one command, without | & ; < > $");
         }
-        var args =
-                WORD.matcher(text.replaceFirst("^\\{etcdutl}", "etcdutl"))
-                        .results()
-                        .map(it -> unquote(it.group()))
-                        .toList();
+        var args = WORD.matcher(text.replaceFirst("^\\{etcdutl}", "etcdutl"))
+                .results()
+                .map(it -> unquote(it.group()))
+                .toList();
         if (args.size() > 1 && LessonCommandPolicy.CLIENTS.contains(args.getFirst())) {
             return args;
         }
         if (args.size() < 2 || !args.getFirst().equals("labctl")) {
-            throw new RefusedLineException(
-                    "a line is a command of labctl, etcdctl, etcdutl or kubectl");
+            throw new RefusedLineException("a line is a command of labctl, etcdctl, etcdutl or kubectl");
         }
         return args.subList(1, args.size());
     }
 
     private static String unquote(String word) {
         return PART.matcher(word)
-                .replaceAll(
-                        it ->
-                                Matcher.quoteReplacement(
-                                        it.group().substring(1, it.group().length() - 1)));
+                .replaceAll(it -> Matcher.quoteReplacement(
+                        it.group().substring(1, it.group().length() - 1)));
     }
 }

@@ -42,8 +42,7 @@ public final class LessonPack {
         for (var source : catalog.sources()) {
             var _ = source.isIncident() ? source.parseIncident().lesson() : source.parse();
             if (files.containsKey(source.folder() + "/" + RawLesson.RULES)) {
-                throw new InvalidLessonException(
-                        "two lessons are called %s: rename one".formatted(source.folder()));
+                throw new InvalidLessonException("two lessons are called %s: rename one".formatted(source.folder()));
             }
             source.files().forEach((name, text) -> files.put(source.folder() + "/" + name, text));
         }
@@ -51,8 +50,7 @@ public final class LessonPack {
                 DIGESTS,
                 files.entrySet().stream().map(it -> digestLine(it) + "\n").collect(joining()));
         if (files.values().stream().mapToLong(it -> it.getBytes(UTF_8).length).sum() > MAX_BYTES) {
-            throw new InvalidLessonException(
-                    "these lessons have more than 5 MB: make several packs");
+            throw new InvalidLessonException("these lessons have more than 5 MB: make several packs");
         }
         var bytes = new ByteArrayOutputStream();
         try (var zip = new ZipOutputStream(bytes, UTF_8)) {
@@ -111,8 +109,7 @@ public final class LessonPack {
 
     private static InvalidLessonException refused(Path path, String why) {
         return new InvalidLessonException(
-                "%s is refused, since %s: ask for a new one by `labctl lesson pack`"
-                        .formatted(path, why));
+                "%s is refused, since %s: ask for a new one by `labctl lesson pack`".formatted(path, why));
     }
 
     private static String digestLine(Map.Entry<String, String> file) {

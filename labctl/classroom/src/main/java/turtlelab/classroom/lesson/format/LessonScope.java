@@ -10,18 +10,15 @@ import java.util.regex.Pattern;
  * @param isAddress tests {@code HOST:PORT} or {@code HOST}
  * @param newerEtcd the only program that nodes may be switched to
  */
-public record LessonScope(
-        Predicate<String> isAddress, String scratch, String certs, String newerEtcd) {
+public record LessonScope(Predicate<String> isAddress, String scratch, String certs, String newerEtcd) {
     /** The scope before a lab exists. */
-    static final LessonScope UNEXPANDED =
-            new LessonScope(
-                    it -> it.matches("(\\{[a-z0-9.-]+}|localhost|127(\\.\\d+){3})(:\\d+)?"),
-                    "{scratch}",
-                    "{certs}",
-                    "{newer-etcd}");
+    static final LessonScope UNEXPANDED = new LessonScope(
+            it -> it.matches("(\\{[a-z0-9.-]+}|localhost|127(\\.\\d+){3})(:\\d+)?"),
+            "{scratch}",
+            "{certs}",
+            "{newer-etcd}");
 
-    private static final Pattern ADDRESS =
-            Pattern.compile("(?:[\\w{}.-]+=)?(?:https?://)?([^/]+)(/[\\w{}/-]*)?");
+    private static final Pattern ADDRESS = Pattern.compile("(?:[\\w{}.-]+=)?(?:https?://)?([^/]+)(/[\\w{}/-]*)?");
 
     /** Checks a comma-separated list of addresses or URLs, each with an optional member name. */
     public void checkAddresses(String list) {
@@ -29,16 +26,14 @@ public record LessonScope(
             var parts = ADDRESS.matcher(item);
             if (!parts.matches() || !isAddress.test(parts.group(1))) {
                 throw new RefusedLineException(
-                        "'%s' is not an address of the lab: use a placeholder such as {turtle1}"
-                                .formatted(item));
+                        "'%s' is not an address of the lab: use a placeholder such as {turtle1}".formatted(item));
             }
         }
     }
 
     public void checkFile(String path) {
         if (!isBelow(scratch, path)) {
-            throw new RefusedLineException(
-                    "'%s' is outside the lesson's folder: use {scratch}/NAME".formatted(path));
+            throw new RefusedLineException("'%s' is outside the lesson's folder: use {scratch}/NAME".formatted(path));
         }
     }
 
@@ -54,15 +49,12 @@ public record LessonScope(
 
     /** Checks a flag of the nodes. */
     public void checkSetting(String flag, String value) {
-        if (!flag.matches("[a-z][a-z0-9-]*")
-                || flag.matches(".*(dir|file|prefix|outputs?|json|cert|key)|auth-token")) {
+        if (!flag.matches("[a-z][a-z0-9-]*") || flag.matches(".*(dir|file|prefix|outputs?|json|cert|key)|auth-token")) {
             throw new RefusedLineException("use a flag of turtled that names no file");
         }
-        if (flag.matches(
-                ".*(urls|address|endpoints|-proxy|-server)|seeds|discovery|initial-cluster")) {
+        if (flag.matches(".*(urls|address|endpoints|-proxy|-server)|seeds|discovery|initial-cluster")) {
             checkAddresses(value);
-        } else if (!value.matches(
-                flag.equals("discovery-srv") ? "[\\w.-]+\\.test" : "[\\w{}*.,=+-]*")) {
+        } else if (!value.matches(flag.equals("discovery-srv") ? "[\\w.-]+\\.test" : "[\\w{}*.,=+-]*")) {
             throw RefusedLineException.beyondTheLab(value);
         }
     }

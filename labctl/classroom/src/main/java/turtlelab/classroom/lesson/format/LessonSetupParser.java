@@ -13,21 +13,20 @@ import turtlelab.common.labcontrol.SafetyRule;
 /** A parser for the {@code start} section of a lesson. */
 final class LessonSetupParser {
     private static final int MAX_NODES = 9;
-    private static final List<String> KEYS =
-            List.of(
-                    "serve",
-                    "first",
-                    "engine",
-                    "relay",
-                    "nodes",
-                    "waiting",
-                    "keys",
-                    "leader",
-                    "then",
-                    "tls",
-                    "settings",
-                    "fill",
-                    "rule-off");
+    private static final List<String> KEYS = List.of(
+            "serve",
+            "first",
+            "engine",
+            "relay",
+            "nodes",
+            "waiting",
+            "keys",
+            "leader",
+            "then",
+            "tls",
+            "settings",
+            "fill",
+            "rule-off");
 
     private LessonSetupParser() {}
 
@@ -40,20 +39,18 @@ final class LessonSetupParser {
         var rule = yaml.get("rule-off").map(LessonSetupParser::rule);
         var then = new ArrayList<LessonLine>();
         if (yaml.get("fill").isPresent()) {
-            then.add(new LessonLine.Operation(LabOperation.FILL, yaml.get("fill").text(), 1));
+            then.add(
+                    new LessonLine.Operation(LabOperation.FILL, yaml.get("fill").text(), 1));
         }
         then.addAll(LessonLineParser.all(yaml.get("then")));
         return new LessonSetup(
-                yaml.get("serve").items().stream().map(LessonLineParser::service).toList(),
+                yaml.get("serve").items().stream()
+                        .map(LessonLineParser::service)
+                        .toList(),
                 LessonLineParser.all(yaml.get("first")),
                 yaml.get("engine")
-                        .map(
-                                it ->
-                                        it.oneOf(
-                                                "engine",
-                                                rule.isPresent()
-                                                        ? List.of("turtled")
-                                                        : List.of("turtled", "etcd")))
+                        .map(it ->
+                                it.oneOf("engine", rule.isPresent() ? List.of("turtled") : List.of("turtled", "etcd")))
                         .orElse(rule.isPresent() ? "turtled" : ""),
                 choice(yaml, "relay", List.of("peers", "all", "none")),
                 choice(yaml, "tls", List.of("false", "true")).equals("true"),
@@ -77,7 +74,9 @@ final class LessonSetupParser {
     }
 
     private static List<String> names(int nodes) {
-        return IntStream.rangeClosed(1, nodes).mapToObj(number -> "turtle" + number).toList();
+        return IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> "turtle" + number)
+                .toList();
     }
 
     private static List<Map<String, String>> waiting(LessonYaml yaml, int nodes) {
@@ -99,9 +98,7 @@ final class LessonSetupParser {
     private static Map<String, String> settings(LessonYaml yaml) {
         var settings = yaml.texts();
         settings.forEach(
-                (flag, value) ->
-                        yaml.get(flag)
-                                .validate(() -> LessonScope.UNEXPANDED.checkSetting(flag, value)));
+                (flag, value) -> yaml.get(flag).validate(() -> LessonScope.UNEXPANDED.checkSetting(flag, value)));
         return settings;
     }
 }

@@ -11,20 +11,19 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 
 /** A parser for one step of a lesson. */
 final class LessonStepParser {
-    static final List<String> KEYS =
-            List.of(
-                    "name",
-                    "start",
-                    "before",
-                    "predict",
-                    "question",
-                    "check",
-                    "hints",
-                    "solve",
-                    "alternative",
-                    "wrong",
-                    "undo",
-                    "repeat-moves");
+    static final List<String> KEYS = List.of(
+            "name",
+            "start",
+            "before",
+            "predict",
+            "question",
+            "check",
+            "hints",
+            "solve",
+            "alternative",
+            "wrong",
+            "undo",
+            "repeat-moves");
 
     private LessonStepParser() {}
 
@@ -35,8 +34,7 @@ final class LessonStepParser {
         for (var yaml : items) {
             var step = read(yaml, text, setup);
             if (step.repeatsMoves() && (steps.isEmpty() || setup.ruleOff().isEmpty())) {
-                throw yaml.get("repeat-moves")
-                        .error("it must follow a step whose lab has 'rule-off'");
+                throw yaml.get("repeat-moves").error("it must follow a step whose lab has 'rule-off'");
             }
             steps.add(step);
             setup = step.start().orElse(setup);
@@ -45,38 +43,34 @@ final class LessonStepParser {
     }
 
     private static LessonStep read(LessonYaml yaml, LessonText lessonText, LessonSetup before) {
-        boolean repeats =
-                yaml.get("repeat-moves").map(it -> it.oneOf("value", List.of("true"))).isPresent();
+        boolean repeats = yaml.get("repeat-moves")
+                .map(it -> it.oneOf("value", List.of("true")))
+                .isPresent();
         if (repeats && yaml.get("start").isPresent()) {
             throw yaml.get("start").error("'repeat-moves' brings its own lab: remove 'start'");
         }
         var name = yaml.get("name").text();
         var _ = yaml.get("solve").nonEmptyItems();
-        var check =
-                yaml.get("check").nonEmptyItems().stream().map(ConditionParser::condition).toList();
-        boolean gradesAnswer =
-                check.stream().anyMatch(it -> it.clauses().get(CheckKeyword.ANSWERED).isPresent());
+        var check = yaml.get("check").nonEmptyItems().stream()
+                .map(ConditionParser::condition)
+                .toList();
+        boolean gradesAnswer = check.stream()
+                .anyMatch(it -> it.clauses().get(CheckKeyword.ANSWERED).isPresent());
         if (gradesAnswer != yaml.get("question").isPresent()) {
-            throw yaml.get("check")
-                    .error("'question' and a clause 'answered' belong together: add the other");
+            throw yaml.get("check").error("'question' and a clause 'answered' belong together: add the other");
         }
         return new LessonStep(
                 name,
                 lessonText.of(name).orElseThrow(),
                 lessonText.of(name + LessonText.RECORDED),
-                repeats
-                        ? Optional.of(before.withAllRules())
-                        : yaml.get("start").map(LessonSetupParser::read),
+                repeats ? Optional.of(before.withAllRules()) : yaml.get("start").map(LessonSetupParser::read),
                 LessonLineParser.all(yaml.get("before")),
                 yaml.get("predict").map(LessonStepParser::prediction),
                 yaml.get("question").map(LessonStepParser::question),
                 check,
                 texts(yaml.get("hints").items()),
                 Stream.of(LessonStep.Variant.values())
-                        .collect(
-                                Collectors.toMap(
-                                        it -> it,
-                                        it -> LessonLineParser.all(yaml.get(it.toString())))),
+                        .collect(Collectors.toMap(it -> it, it -> LessonLineParser.all(yaml.get(it.toString())))),
                 repeats);
     }
 

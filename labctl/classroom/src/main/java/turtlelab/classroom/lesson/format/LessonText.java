@@ -40,8 +40,7 @@ final class LessonText {
             } else if (section.isPresent()) {
                 section.get().append(line).append('\n');
             } else if (!line.isBlank()) {
-                throw new InvalidLessonException(
-                        file, i + 1, "text needs a heading: # " + steps.getFirst());
+                throw new InvalidLessonException(file, i + 1, "text needs a heading: # " + steps.getFirst());
             }
         }
         for (var step : steps) {
@@ -55,13 +54,11 @@ final class LessonText {
 
     private StringBuilder begin(String heading, int line, List<String> steps) {
         if (!steps.contains(heading.replace(RECORDED, ""))) {
-            throw new InvalidLessonException(
-                    file, line, InvalidLessonException.unknown("heading", heading, steps));
+            throw new InvalidLessonException(file, line, InvalidLessonException.unknown("heading", heading, steps));
         }
         var section = new StringBuilder();
         if (sections.put(heading, section) != null) {
-            throw new InvalidLessonException(
-                    file, line, "'# %s' appears twice: keep one".formatted(heading));
+            throw new InvalidLessonException(file, line, "'# %s' appears twice: keep one".formatted(heading));
         }
         return section;
     }
@@ -76,12 +73,11 @@ final class LessonText {
     static Optional<String> problem(String text, List<String> captures) {
         var hidden = UNPRINTABLE.matcher(text);
         if (hidden.find()) {
-            return Optional.of(
-                    "the invisible character U+%04X could mislead a terminal: remove it"
-                            .formatted(hidden.group().codePointAt(0)));
+            return Optional.of("the invisible character U+%04X could mislead a terminal: remove it"
+                    .formatted(hidden.group().codePointAt(0)));
         }
-        var known =
-                Stream.concat(captures.stream(), LessonPlaceholders.examples().stream()).toList();
+        var known = Stream.concat(captures.stream(), LessonPlaceholders.examples().stream())
+                .toList();
         return LessonPlaceholders.unknown(text, captures).stream()
                 .findFirst()
                 .map(name -> InvalidLessonException.unknown("placeholder", name, known));

@@ -21,9 +21,7 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
 
     static LessonYaml root(String file, String text) {
         try {
-            var tree =
-                    YamlTreeReader.read(
-                            new DecodedText(text, true), YamlTreeReader.Aliases.REFUSED);
+            var tree = YamlTreeReader.read(new DecodedText(text, true), YamlTreeReader.Aliases.REFUSED);
             var root = new LessonYaml(file, tree, "", tree.root(), List.of());
             return new LessonYaml(file, tree, "", tree.root(), root.get("learn").keys());
         } catch (YamlLineException e) {
@@ -83,10 +81,7 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
             throw error("%s is a list: begin each item with '- '".formatted(name()));
         }
         return IntStream.range(0, node.size())
-                .mapToObj(
-                        i ->
-                                new LessonYaml(
-                                        file, tree, path + "[" + i + "]", node.get(i), captures))
+                .mapToObj(i -> new LessonYaml(file, tree, path + "[" + i + "]", node.get(i), captures))
                 .toList();
     }
 
@@ -104,11 +99,9 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
         if (!isText()) {
             throw error("%s is a text: put it in quotes if it has ': ' or '{'".formatted(name()));
         }
-        LessonText.problem(node.asText(), captures)
-                .ifPresent(
-                        what -> {
-                            throw error(what);
-                        });
+        LessonText.problem(node.asText(), captures).ifPresent(what -> {
+            throw error(what);
+        });
         return node.asText();
     }
 
@@ -122,8 +115,7 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
     int number(int min, int max) {
         int number = text().matches("[0-9]{1,6}") ? Integer.parseInt(text()) : -1;
         if (number < min || number > max) {
-            throw error(
-                    "%s: '%s' is not a number from %d to %d".formatted(name(), text(), min, max));
+            throw error("%s: '%s' is not a number from %d to %d".formatted(name(), text(), min, max));
         }
         return number;
     }

@@ -32,9 +32,7 @@ public record RawLesson(String folder, String location, Map<String, String> file
     static final String FILE = "lesson\\.yaml|text(\\.[a-z]{2,3})?\\.md";
 
     private static final List<String> LESSON_KEYS =
-            List.of(
-                    "title", "goal", "minutes", "after", "start", "learn", "steps", "why", "track",
-                    "needs");
+            List.of("title", "goal", "minutes", "after", "start", "learn", "steps", "why", "track", "needs");
 
     private static final int MAX_MINUTES = 240;
     private static final Pattern INCIDENT_SECTION = Pattern.compile("(?m)^[\"']?incident[\"']? *:");
@@ -106,8 +104,7 @@ public record RawLesson(String folder, String location, Map<String, String> file
     public IncidentDefinition parseIncident(IncidentRoles roles) {
         var assigned = with(roles);
         var root = assigned.root();
-        return IncidentParser.read(
-                name(), root, assigned.readTexts(IncidentParser.HEADINGS, root), roles);
+        return IncidentParser.read(name(), root, assigned.readTexts(IncidentParser.HEADINGS, root), roles);
     }
 
     private LessonYaml root() {
@@ -116,24 +113,19 @@ public record RawLesson(String folder, String location, Map<String, String> file
 
     private LessonText readTexts(List<String> headings, LessonYaml root) {
         var text = prose(TEXT, headings, root);
-        files.keySet().stream()
-                .filter(it -> it.endsWith(".md"))
-                .forEach(it -> prose(it, headings, root));
+        files.keySet().stream().filter(it -> it.endsWith(".md")).forEach(it -> prose(it, headings, root));
         return text;
     }
 
     static Set<LessonRequirement> requirements(LessonYaml root) {
-        return root.get("needs").items().stream()
-                .map(RawLesson::requirement)
-                .collect(Collectors.toSet());
+        return root.get("needs").items().stream().map(RawLesson::requirement).collect(Collectors.toSet());
     }
 
     private String file(String name) {
         var text = files.get(name);
         if (text == null) {
             throw new InvalidLessonException(
-                    "%s has no %s: `labctl lesson new` shows what it needs"
-                            .formatted(location, name));
+                    "%s has no %s: `labctl lesson new` shows what it needs".formatted(location, name));
         }
         return text;
     }

@@ -9,7 +9,6 @@ public final class RefusedLineException extends RuntimeException {
     }
 
     static RefusedLineException beyondTheLab(String word) {
-        return new RefusedLineException(
-                "'%s' may reach beyond the lab and is not allowed: remove it".formatted(word));
+        return new RefusedLineException("'%s' may reach beyond the lab and is not allowed: remove it".formatted(word));
     }
 }

@@ -11,8 +11,7 @@ final class NoticeListener {
     // The learner reads these as the teacher's words.
     private static final String REQUESTED = "Please restart this lesson: `labctl lesson reset`.";
     private static final String DONE = "I have reset this lesson for you.";
-    private static final String FAILED =
-            "I could not reset this lesson for you. Please try `labctl lesson reset`.";
+    private static final String FAILED = "I could not reset this lesson for you. Please try `labctl lesson reset`.";
 
     private final SeatClient client;
     private final RoomLearner learner;

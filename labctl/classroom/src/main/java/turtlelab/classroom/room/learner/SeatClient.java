@@ -35,8 +35,7 @@ public record SeatClient(RoomTransport transport, String token) {
     }
 
     /** Sends a message, retrying once if the seat's own reports exhausted the rate limit. */
-    public void sendWithRetry(SeatMessage message, Clock time)
-            throws IOException, InterruptedException {
+    public void sendWithRetry(SeatMessage message, Clock time) throws IOException, InterruptedException {
         try {
             send(message);
         } catch (WebException e) {

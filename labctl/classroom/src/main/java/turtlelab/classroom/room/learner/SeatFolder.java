@@ -22,9 +22,7 @@ public record SeatFolder(Path path) {
 
     /** Returns when the room became unreachable; empty while it responds. */
     public Optional<Instant> unreachableSince() {
-        return unreachableFile()
-                .first(Unreachable.class)
-                .map(it -> Instant.ofEpochMilli(it.since()));
+        return unreachableFile().first(Unreachable.class).map(it -> Instant.ofEpochMilli(it.since()));
     }
 
     void markUnreachable(Instant now) {

@@ -29,12 +29,10 @@ public final class SeatSession {
      *
      * @return why the seat ended; empty if the learner left or rejoined
      */
-    public Optional<String> run(RoomMembership membership, SeatClient client)
-            throws InterruptedException {
+    public Optional<String> run(RoomMembership membership, SeatClient client) throws InterruptedException {
         var reporter = new SeatReporter(client, time);
         var listener = new NoticeListener(client, learner, membership.mayReset());
-        var thread =
-                Thread.ofPlatform().daemon().name("room").start(() -> listen(listener, reporter));
+        var thread = Thread.ofPlatform().daemon().name("room").start(() -> listen(listener, reporter));
         try {
             return report(membership, reporter);
         } catch (WebException unseated) {
@@ -44,13 +42,10 @@ public final class SeatSession {
         }
     }
 
-    private Optional<String> report(RoomMembership membership, SeatReporter reporter)
-            throws InterruptedException {
+    private Optional<String> report(RoomMembership membership, SeatReporter reporter) throws InterruptedException {
         while (folder.membership().equals(Optional.of(membership))) {
             if (wall.instant().isAfter(membership.ends())) {
-                return Optional.of(
-                        "your seat has ended (after %d hours)"
-                                .formatted(RoomMembership.LIFETIME.toHours()));
+                return Optional.of("your seat has ended (after %d hours)".formatted(RoomMembership.LIFETIME.toHours()));
             }
             reporter.report(membership.shared(learner.progress()));
             if (reporter.isConnected()) {

@@ -31,11 +31,9 @@ public record LinkQrCode(List<String> rows) {
         for (int y = 0; y + 1 < rows.size(); y += 2) {
             var line = new StringBuilder();
             for (int x = 0; x < rows.size(); x++) {
-                line.append(
-                        "█▀▄ "
-                                .charAt(
-                                        2 * (rows.get(y).charAt(x) - '0')
-                                                + (rows.get(y + 1).charAt(x) - '0')));
+                line.append("█▀▄ "
+                        .charAt(2 * (rows.get(y).charAt(x) - '0')
+                                + (rows.get(y + 1).charAt(x) - '0')));
             }
             lines.add(line.toString());
         }

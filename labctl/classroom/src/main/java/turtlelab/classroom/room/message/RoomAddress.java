@@ -16,8 +16,7 @@ public record RoomAddress(InetAddress host, int port) {
     /** The port of an address that names none. */
     public static final int DEFAULT_PORT = 7380;
 
-    private static final Pattern FORM =
-            Pattern.compile("(?:http://)?([\\w.-]+)(?::([0-9]{1,5}))?/?");
+    private static final Pattern FORM = Pattern.compile("(?:http://)?([\\w.-]+)(?::([0-9]{1,5}))?/?");
 
     public RoomAddress {
         if (!isLocal(host)) {
@@ -56,9 +55,7 @@ public record RoomAddress(InetAddress host, int port) {
     /** Whether it is an IPv4 loopback, private or link-local address. */
     public static boolean isLocal(InetAddress address) {
         return address instanceof Inet4Address
-                && (address.isLoopbackAddress()
-                        || address.isSiteLocalAddress()
-                        || address.isLinkLocalAddress());
+                && (address.isLoopbackAddress() || address.isSiteLocalAddress() || address.isLinkLocalAddress());
     }
 
     /** The addresses at which other machines of a local network reach this one. */

@@ -15,11 +15,10 @@ import turtlelab.common.base.Json;
  * they are {@link EmptyIfAbsent}.
  */
 public final class RoomJson {
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+            .build();
 
     private RoomJson() {}
 
@@ -54,7 +53,6 @@ public final class RoomJson {
     }
 
     private static WebException malformed() {
-        return new WebException(
-                400, "malformed room message: use the same version of labctl on both sides");
+        return new WebException(400, "malformed room message: use the same version of labctl on both sides");
     }
 }

@@ -17,8 +17,7 @@ public final class RoomText {
         var stripped = text.strip();
         int length = stripped.codePointCount(0, stripped.length());
         if (length > max) {
-            throw new WebException(
-                    400, "%s has %d characters: shorten it to %d".formatted(what, length, max));
+            throw new WebException(400, "%s has %d characters: shorten it to %d".formatted(what, length, max));
         }
         return stripped;
     }

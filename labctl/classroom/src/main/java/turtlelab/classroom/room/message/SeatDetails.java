@@ -24,7 +24,9 @@ public record SeatDetails(
         int prediction,
         List<String> finished,
         List<IncidentResult> incidents,
-        @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) String view) {
+
+        @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String view) {
     private static final int MAX_CHECK_LENGTH = 200;
     private static final int MAX_FINISHED_BYTES = 1500;
     private static final int MAX_ANSWERS = 99;
@@ -42,11 +44,7 @@ public record SeatDetails(
     }
 
     public SeatDetails(
-            int labSeat,
-            String failingCheck,
-            int prediction,
-            List<String> finished,
-            List<IncidentResult> incidents) {
+            int labSeat, String failingCheck, int prediction, List<String> finished, List<IncidentResult> incidents) {
         this(labSeat, failingCheck, prediction, finished, incidents, "");
     }
 

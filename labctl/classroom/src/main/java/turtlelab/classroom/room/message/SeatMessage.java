@@ -69,14 +69,7 @@ public sealed interface SeatMessage {
         }
 
         /** A report without details. */
-        public At(
-                String lesson,
-                int step,
-                boolean met,
-                int attempts,
-                int hints,
-                int seconds,
-                String version) {
+        public At(String lesson, int step, boolean met, int attempts, int hints, int seconds, String version) {
             this(lesson, step, met, attempts, hints, seconds, version, new SeatDetails());
         }
 

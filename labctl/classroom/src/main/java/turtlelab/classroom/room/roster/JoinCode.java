@@ -46,8 +46,7 @@ public final class JoinCode {
     public synchronized void verify(InetAddress caller, String given, long now) {
         var own = callerLimits.getOrDefault(caller, new RoomRateLimiter(10, Duration.ofSeconds(5)));
         if (!own.hasToken(now) || !globalLimit.hasToken(now)) {
-            throw new WebException(
-                    SeatMessage.RATE_LIMITED, "too many wrong codes: try again in ten seconds");
+            throw new WebException(SeatMessage.RATE_LIMITED, "too many wrong codes: try again in ten seconds");
         }
         if (MessageDigest.isEqual(normalize(code), normalize(given))) {
             return;
@@ -57,8 +56,7 @@ public final class JoinCode {
         if (callerLimits.size() > MAX_CALLERS) {
             callerLimits.pollFirstEntry();
         }
-        throw new WebException(
-                403, "this is not the room's code: copy it from the teacher's screen");
+        throw new WebException(403, "this is not the room's code: copy it from the teacher's screen");
     }
 
     private static byte[] normalize(String code) {

@@ -29,15 +29,11 @@ public record PredictionTally(String lesson, int step, String ask, List<Answer> 
                 .toList();
     }
 
-    private static Stream<PredictionTally> ofLesson(
-            String lesson, LessonOutline outline, List<RosterRow> rows) {
-        var byStep =
-                rows.stream()
-                        .flatMap(it -> it.history().predictions().stream())
-                        .filter(it -> it.lesson().equals(lesson))
-                        .collect(
-                                Collectors.groupingBy(
-                                        Prediction::step, TreeMap::new, Collectors.toList()));
+    private static Stream<PredictionTally> ofLesson(String lesson, LessonOutline outline, List<RosterRow> rows) {
+        var byStep = rows.stream()
+                .flatMap(it -> it.history().predictions().stream())
+                .filter(it -> it.lesson().equals(lesson))
+                .collect(Collectors.groupingBy(Prediction::step, TreeMap::new, Collectors.toList()));
         return byStep.values().stream().map(it -> ofStep(it, outline));
     }
 

@@ -15,7 +15,8 @@ import turtlelab.classroom.web.WebException;
  * @param name what the teacher sees
  * @param arguments of its {@code start} command, which need not reveal the name
  */
-public record RoomOffer(String kind, String name, @EmptyIfAbsent String arguments) {
+public record RoomOffer(
+        String kind, String name, @EmptyIfAbsent String arguments) {
     /** The kind of an agenda's item that starts nothing; its name is its length. */
     public static final String BREAK = "break";
 
@@ -28,9 +29,7 @@ public record RoomOffer(String kind, String name, @EmptyIfAbsent String argument
         if (!engine.matches("|turtled|etcd(@[0-9.]{1,12})?")) {
             throw new WebException(400, "no such engine: use turtled, etcd or etcd@VERSION");
         }
-        return engine.isEmpty()
-                ? this
-                : new RoomOffer(kind, name, arguments + " --engine " + engine);
+        return engine.isEmpty() ? this : new RoomOffer(kind, name, arguments + " --engine " + engine);
     }
 
     static List<RoomOffer> all(Collection<String> lessons, List<String> incidents) {

@@ -16,10 +16,7 @@ final class RoomRateLimiter {
     }
 
     boolean hasToken(long now) {
-        credit =
-                Math.min(
-                        capacity,
-                        credit + Math.max(0, now - refilledAt)); // a clock may be set back
+        credit = Math.min(capacity, credit + Math.max(0, now - refilledAt)); // a clock may be set back
         refilledAt = now;
         return credit >= interval;
     }

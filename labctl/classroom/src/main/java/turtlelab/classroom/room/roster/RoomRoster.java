@@ -54,11 +54,7 @@ public final class RoomRoster {
         this.offers = RoomOffer.all(lessons.keySet(), incidents);
         this.clock = clock;
         store.dropIfOld(clock);
-        code =
-                new JoinCode(
-                        store.header()
-                                .map(RosterStore.Header::code)
-                                .orElse(JoinCode.generate(random)));
+        code = new JoinCode(store.header().map(RosterStore.Header::code).orElse(JoinCode.generate(random)));
         agendaItem = store.header().map(RosterStore.Header::agendaItem).orElse(0);
         store.entries().forEach(seatTable::add);
         seatTable.evictIdleSince(clock.millis() - RosterStore.RETENTION.toMillis());
@@ -78,20 +74,11 @@ public final class RoomRoster {
             seat.entry = seat.entry.named(join.name());
             return new SeatTicket(seat.entry.seat(), token);
         }
-        var ticket = new SeatTicket(seatTable.allocate(join.labSeat()), WebToken.generate().text());
+        var ticket = new SeatTicket(
+                seatTable.allocate(join.labSeat()), WebToken.generate().text());
         var digest = SeatTable.digest(ticket.token());
         var at = SeatMessage.At.nothing("");
-        seatTable.add(
-                new SeatRecord(
-                        ticket.seat(),
-                        join.name(),
-                        digest,
-                        at,
-                        0,
-                        now,
-                        Hand.DOWN,
-                        "",
-                        new SeatHistory()));
+        seatTable.add(new SeatRecord(ticket.seat(), join.name(), digest, at, 0, now, Hand.DOWN, "", new SeatHistory()));
         lastOffer.ifPresent(it -> seatTable.taken(ticket.seat()).inbox.add(it, now));
         return ticket;
     }
@@ -114,8 +101,7 @@ public final class RoomRoster {
     }
 
     /** The seat's next notices, when there are some. */
-    public synchronized CompletableFuture<List<TeacherNotice>> listen(
-            String token, SeatMessage.Listen last) {
+    public synchronized CompletableFuture<List<TeacherNotice>> listen(String token, SeatMessage.Listen last) {
         var seat = authenticate(token);
         acquire(seat.listens);
         return seat.inbox.listen(last.after(), clock.millis());
@@ -172,22 +158,14 @@ public final class RoomRoster {
     public synchronized void setAgenda(List<AgendaRow> rows) {
         agenda = List.copyOf(rows);
         if (agendaItem > 0 && agendaItem <= agenda.size()) {
-            lastOffer =
-                    Optional.of(
-                            notice(
-                                    TeacherNotice.Kind.SAY,
-                                    agenda.get(agendaItem - 1).offer().message()));
+            lastOffer = Optional.of(notice(
+                    TeacherNotice.Kind.SAY, agenda.get(agendaItem - 1).offer().message()));
         }
     }
 
     public synchronized List<AgendaRow> agenda() {
         return IntStream.range(0, agenda.size())
-                .mapToObj(
-                        i ->
-                                new AgendaRow(
-                                        agenda.get(i).time(),
-                                        agenda.get(i).offer(),
-                                        i + 1 == agendaItem))
+                .mapToObj(i -> new AgendaRow(agenda.get(i).time(), agenda.get(i).offer(), i + 1 == agendaItem))
                 .toList();
     }
 
@@ -226,8 +204,7 @@ public final class RoomRoster {
         var state = row(seat.entry).state();
         if (state == RosterRow.State.AWAY || seat.entry.at().lesson().isEmpty()) {
             var why = state == RosterRow.State.AWAY ? "is away" : "has not started a lesson";
-            throw new WebException(
-                    409, "seat %d %s: send a message instead".formatted(number, why));
+            throw new WebException(409, "seat %d %s: send a message instead".formatted(number, why));
         }
         seat.inbox.add(notice(TeacherNotice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
     }
@@ -251,7 +228,10 @@ public final class RoomRoster {
 
     /** All seats, those that need the teacher first. */
     public synchronized List<RosterRow> rows() {
-        return seatTable.entries().stream().map(this::row).sorted(RosterRow.BY_URGENCY).toList();
+        return seatTable.entries().stream()
+                .map(this::row)
+                .sorted(RosterRow.BY_URGENCY)
+                .toList();
     }
 
     /** Evicts the seats that have not reported for a day, and stores the others. */
@@ -303,8 +283,7 @@ public final class RoomRoster {
 
     private void acquire(RoomRateLimiter limiter) {
         if (!limiter.tryAcquire(clock.millis())) {
-            throw new WebException(
-                    SeatMessage.RATE_LIMITED, "more than two messages a second: wait a moment");
+            throw new WebException(SeatMessage.RATE_LIMITED, "more than two messages a second: wait a moment");
         }
     }
 }

@@ -9,9 +9,8 @@ import turtlelab.classroom.room.message.SeatDetails.IncidentResult;
 
 /** An RFC 4180 export of the roster. */
 public final class RosterCsv {
-    private static final String HEADER =
-            "seat,name,lesson,step,minutes,attempts,hints,state,lab_seat,failing_check,"
-                    + "finished,lessons,predictions,incidents\r\n";
+    private static final String HEADER = "seat,name,lesson,step,minutes,attempts,hints,state,lab_seat,failing_check,"
+            + "finished,lessons,predictions,incidents\r\n";
 
     /**
      * Where a spreadsheet would begin a formula: at the start, or behind a separator that it takes

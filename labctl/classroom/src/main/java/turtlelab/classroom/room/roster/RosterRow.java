@@ -35,12 +35,11 @@ public record RosterRow(
         @EmptyIfAbsent SeatHistory history) {
 
     /** Raised hands in order, then stuck seats, longest first; the rest by seat number. */
-    static final Comparator<RosterRow> BY_URGENCY =
-            Comparator.comparing((RosterRow it) -> !it.hand)
-                    .thenComparingLong(it -> -it.handSeconds)
-                    .thenComparing(RosterRow::state)
-                    .thenComparingLong(it -> it.state == State.STUCK ? -it.seconds : 0)
-                    .thenComparingInt(RosterRow::seat);
+    static final Comparator<RosterRow> BY_URGENCY = Comparator.comparing((RosterRow it) -> !it.hand)
+            .thenComparingLong(it -> -it.handSeconds)
+            .thenComparing(RosterRow::state)
+            .thenComparingLong(it -> it.state == State.STUCK ? -it.seconds : 0)
+            .thenComparingInt(RosterRow::seat);
 
     /** Four missed heartbeats. */
     private static final Duration AWAY = Duration.ofSeconds(20);

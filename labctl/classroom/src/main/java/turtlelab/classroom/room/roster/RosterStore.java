@@ -48,6 +48,7 @@ public final class RosterStore {
     }
 
     void write(Header header, List<SeatRecord> entries) {
-        file.ifPresent(it -> it.write(Stream.concat(Stream.of(header), entries.stream()).toList()));
+        file.ifPresent(it ->
+                it.write(Stream.concat(Stream.of(header), entries.stream()).toList()));
     }
 }

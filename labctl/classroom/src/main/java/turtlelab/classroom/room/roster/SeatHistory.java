@@ -38,12 +38,10 @@ public record SeatHistory(
     SeatHistory with(SeatMessage.At at) {
         var details = at.details();
         var name = RoomText.escape(at.lesson());
-        var lesson =
-                Stream.of(new LessonResult(name, at.step(), at.attempts(), at.hints()))
-                        .filter(_ -> !name.isEmpty());
+        var lesson = Stream.of(new LessonResult(name, at.step(), at.attempts(), at.hints()))
+                .filter(_ -> !name.isEmpty());
         var prediction =
-                Stream.of(new Prediction(name, at.step(), details.prediction()))
-                        .filter(it -> it.answer() > 0);
+                Stream.of(new Prediction(name, at.step(), details.prediction())).filter(it -> it.answer() > 0);
         return new SeatHistory(
                 merged(finished, details.finished().stream(), it -> it),
                 merged(lessons, lesson, LessonResult::lesson),
@@ -54,6 +52,8 @@ public record SeatHistory(
     private static <T> List<T> merged(List<T> known, Stream<T> reported, Function<T, ?> key) {
         var byKey = new LinkedHashMap<Object, T>();
         Stream.concat(known.stream(), reported).forEach(it -> byKey.put(key.apply(it), it));
-        return byKey.values().stream().skip(Math.max(0, byKey.size() - MAX_ITEMS)).toList();
+        return byKey.values().stream()
+                .skip(Math.max(0, byKey.size() - MAX_ITEMS))
+                .toList();
     }
 }

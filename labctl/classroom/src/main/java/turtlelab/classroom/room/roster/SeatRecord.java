@@ -44,16 +44,7 @@ record SeatRecord(
     }
 
     SeatRecord with(At other, long now) {
-        return new SeatRecord(
-                seat,
-                name,
-                digest,
-                other,
-                settledAt(other),
-                now,
-                hand,
-                farewell,
-                history.with(other));
+        return new SeatRecord(seat, name, digest, other, settledAt(other), now, hand, farewell, history.with(other));
     }
 
     private int settledAt(At next) {

@@ -52,34 +52,32 @@ final class SeatTable {
     int allocate(int preferred) {
         int next = byNumber.isEmpty() ? 1 : byNumber.lastKey() + 1;
         if (byNumber.size() >= MAX_SEATS) {
-            var oldest =
-                    entries().stream()
-                            .filter(SeatRecord::hasLeft)
-                            .min(Comparator.comparingLong(SeatRecord::heard))
-                            .orElseThrow(SeatTable::full);
+            var oldest = entries().stream()
+                    .filter(SeatRecord::hasLeft)
+                    .min(Comparator.comparingLong(SeatRecord::heard))
+                    .orElseThrow(SeatTable::full);
             byNumber.remove(oldest.seat());
         }
-        boolean isFree =
-                preferred > 0 && preferred <= MAX_SEATS && !byNumber.containsKey(preferred);
+        boolean isFree = preferred > 0 && preferred <= MAX_SEATS && !byNumber.containsKey(preferred);
         return isFree ? preferred : next;
     }
 
     private static WebException full() {
-        return new WebException(
-                507, "all %d seats are taken: ask the teacher to dismiss one".formatted(MAX_SEATS));
+        return new WebException(507, "all %d seats are taken: ask the teacher to dismiss one".formatted(MAX_SEATS));
     }
 
     Optional<Seat> withToken(String token) {
         var digest = digest(token);
-        return byNumber.values().stream().filter(it -> it.entry.digest().equals(digest)).findAny();
+        return byNumber.values().stream()
+                .filter(it -> it.entry.digest().equals(digest))
+                .findAny();
     }
 
     /** The seat of this number, for the teacher. */
     Seat taken(int number) {
         var seat = byNumber.get(number);
         if (seat == null || seat.entry.hasLeft()) {
-            throw new WebException(
-                    404, "nobody has seat %d: see `labctl room show`".formatted(number));
+            throw new WebException(404, "nobody has seat %d: see `labctl room show`".formatted(number));
         }
         return seat;
     }

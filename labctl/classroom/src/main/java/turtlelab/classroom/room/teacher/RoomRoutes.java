@@ -45,15 +45,11 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
         }
     }
 
-    private <M extends SeatMessage> void accept(
-            WebRoutes routes, Class<M> kind, BiConsumer<String, M> to) {
-        respond(
-                routes,
-                kind,
-                (message, http) -> {
-                    to.accept(WebRoutes.tokenOf(http), message);
-                    return Map.of();
-                });
+    private <M extends SeatMessage> void accept(WebRoutes routes, Class<M> kind, BiConsumer<String, M> to) {
+        respond(routes, kind, (message, http) -> {
+            to.accept(WebRoutes.tokenOf(http), message);
+            return Map.of();
+        });
     }
 
     private <M extends SeatMessage> void respond(
@@ -69,13 +65,9 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     }
 
     private Object listen(SeatMessage.Listen listen, Context http) {
-        return new TeacherNotice.Batch(
-                roster.listen(WebRoutes.tokenOf(http), listen)
-                        .completeOnTimeout(
-                                List.of(),
-                                RoomTransport.LONG_POLL.toMillis(),
-                                TimeUnit.MILLISECONDS)
-                        .join());
+        return new TeacherNotice.Batch(roster.listen(WebRoutes.tokenOf(http), listen)
+                .completeOnTimeout(List.of(), RoomTransport.LONG_POLL.toMillis(), TimeUnit.MILLISECONDS)
+                .join());
     }
 
     private Object execute(Class<? extends TeacherCommand> kind, JsonNode body, Context http) {
@@ -95,8 +87,7 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     private WebRoutes.JsonHandler localOnly(BiFunction<JsonNode, Context, Object> respond) {
         return (body, http) -> {
             if (!RoomAddress.isLocal(caller(http))) {
-                throw new WebException(
-                        403, "a room serves its local network only: join that first");
+                throw new WebException(403, "a room serves its local network only: join that first");
             }
             var json = Json.write(respond.apply(body, http));
             used.run();

@@ -27,8 +27,7 @@ public final class RoomServer implements AutoCloseable {
     private final RoomAddress address;
     private volatile long lastUsed;
 
-    private RoomServer(RoomAddress where, RoomRoster roster, RoomFolder folder, Clock time)
-            throws IOException {
+    private RoomServer(RoomAddress where, RoomRoster roster, RoomFolder folder, Clock time) throws IOException {
         this.roster = roster;
         this.folder = folder;
         this.time = time;
@@ -43,8 +42,7 @@ public final class RoomServer implements AutoCloseable {
      *
      * @throws IOException if it cannot listen; the message names the fix
      */
-    public static RoomServer open(
-            RoomAddress where, RoomRoster roster, RoomFolder folder, Clock time)
+    public static RoomServer open(RoomAddress where, RoomRoster roster, RoomFolder folder, Clock time)
             throws IOException {
         var room = new RoomServer(where, roster, folder, time);
         try {
@@ -82,9 +80,8 @@ public final class RoomServer implements AutoCloseable {
             } catch (UncheckedIOException e) {
                 if (isStored) {
                     var cause = Objects.requireNonNull(e.getCause());
-                    warning.accept(
-                            "cannot write %s (%s): a restart would lose the seats"
-                                    .formatted(folder.roster().path(), IoErrors.describe(cause)));
+                    warning.accept("cannot write %s (%s): a restart would lose the seats"
+                            .formatted(folder.roster().path(), IoErrors.describe(cause)));
                 }
                 isStored = false;
             }

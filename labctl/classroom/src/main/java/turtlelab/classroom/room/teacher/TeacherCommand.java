@@ -15,16 +15,8 @@ import turtlelab.classroom.room.roster.RosterRow;
 /** A command from the teacher's page or terminal to the room. */
 public sealed interface TeacherCommand {
     /** All command types; the URL path of each is its name. */
-    List<Class<? extends TeacherCommand>> KINDS =
-            List.of(
-                    Show.class,
-                    Export.class,
-                    Say.class,
-                    Offer.class,
-                    Next.class,
-                    Reset.class,
-                    Lower.class,
-                    Dismiss.class);
+    List<Class<? extends TeacherCommand>> KINDS = List.of(
+            Show.class, Export.class, Say.class, Offer.class, Next.class, Reset.class, Lower.class, Dismiss.class);
 
     /** Executes the command and returns the response. */
     Object execute(RoomRoster roster, String address);

@@ -11,25 +11,15 @@ import org.junit.jupiter.api.Test;
 class ClusterChecksTest {
 
     private static final Map<String, String> SPLIT =
-            Map.of(
-                    LabFact.SPLIT.key(),
-                    "two leaders; replace turtle2",
-                    LabFact.OUTSIDER.key("turtle2"),
-                    "yes");
+            Map.of(LabFact.SPLIT.key(), "two leaders; replace turtle2", LabFact.OUTSIDER.key("turtle2"), "yes");
 
-    private static List<String> unmet(
-            Map<CheckKeyword, String> clauses, Map<String, String> facts) {
-        var nodes =
-                Stream.of("turtle1", "turtle2")
-                        .map(it -> new ObservedLab.Node(it, "", "", ObservedLab.State.CURRENT, 2))
-                        .toList();
+    private static List<String> unmet(Map<CheckKeyword, String> clauses, Map<String, String> facts) {
+        var nodes = Stream.of("turtle1", "turtle2")
+                .map(it -> new ObservedLab.Node(it, "", "", ObservedLab.State.CURRENT, 2))
+                .toList();
         var lab = new ObservedLab(nodes, "turtle1", List.of(), 2, List.of(), Map.of(), 0, facts);
-        var condition =
-                new StepCondition(
-                        StepCondition.When.NOW, new Clauses(clauses), "No.", Optional.empty());
-        return new StepHistory(
-                        List.of(LessonObservation.of(0, lab)),
-                        new LessonPlaceholders(lab, Map.of()))
+        var condition = new StepCondition(StepCondition.When.NOW, new Clauses(clauses), "No.", Optional.empty());
+        return new StepHistory(List.of(LessonObservation.of(0, lab)), new LessonPlaceholders(lab, Map.of()))
                 .unmet(List.of(condition));
     }
 

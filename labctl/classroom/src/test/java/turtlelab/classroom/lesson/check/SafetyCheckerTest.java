@@ -20,9 +20,7 @@ class SafetyCheckerTest {
         for (var state : states) {
             var name = "turtle" + (nodes.size() + 1);
             var words = state.split(" ", -1);
-            nodes.add(
-                    new ObservedLab.Node(
-                            name, "", "", ObservedLab.State.CURRENT, Long.parseLong(words[1])));
+            nodes.add(new ObservedLab.Node(name, "", "", ObservedLab.State.CURRENT, Long.parseLong(words[1])));
             facts.put(LabFact.ROLE.key(name), words[0]);
             facts.put(LabFact.COMMIT_INDEX.key(name), words[2]);
             facts.put(LabFact.ENTRY.key(name, "9"), words[3] + " k");
@@ -31,18 +29,19 @@ class SafetyCheckerTest {
     }
 
     private static Optional<String> violation(String property, ObservedLab... labs) {
-        return new SafetyChecker(Stream.of(labs).map(it -> LessonObservation.of(0, it)).toList())
+        return new SafetyChecker(
+                        Stream.of(labs).map(it -> LessonObservation.of(0, it)).toList())
                 .findViolation(property);
     }
 
     @Test
     void twoLeadersViolateElectionSafetyOnlyInOneTermButAlsoOneAfterTheOther() {
-        assertThat(violation("election-safety", lab("leader 2 8 2", "leader 3 8 2"))).isEmpty();
-        assertThat(
-                        violation(
-                                "election-safety",
-                                lab("leader 3 8 2", "follower 2 8 2"),
-                                lab("follower 3 8 2", "leader 3 8 2")))
+        assertThat(violation("election-safety", lab("leader 2 8 2", "leader 3 8 2")))
+                .isEmpty();
+        assertThat(violation(
+                        "election-safety",
+                        lab("leader 3 8 2", "follower 2 8 2"),
+                        lab("follower 3 8 2", "leader 3 8 2")))
                 .contains("turtle1 and turtle2 were both elected in term 3.");
     }
 
@@ -50,12 +49,8 @@ class SafetyCheckerTest {
     void differentEntriesAreAViolationOnlyIfBothAreCommitted() {
         assertThat(violation("state-machine-safety", lab("leader 2 8 2", "leader 3 9 3")))
                 .isEmpty();
-        assertThat(
-                        violation(
-                                        "state-machine-safety",
-                                        lab("leader 2 9 2"),
-                                        lab("follower 3 8 2", "leader 3 9 3"))
-                                .orElseThrow())
+        assertThat(violation("state-machine-safety", lab("leader 2 9 2"), lab("follower 3 8 2", "leader 3 9 3"))
+                        .orElseThrow())
                 .startsWith("At index 9, turtle1 committed k (term 2), but turtle2");
     }
 
@@ -70,11 +65,9 @@ class SafetyCheckerTest {
     void aReadIsStaleOnlyIfLinearizableAndAfterANewerWriteOfItsKey(
             int commitBefore, String node, String key, String more, boolean isStale) {
         var read = new ServedRequest(node, "Range", true, "key:\"%s\"%s".formatted(key, more));
-        var history =
-                List.of(
-                        LessonObservation.of(
-                                0, lab("leader 2 8 2", "leader 3 " + commitBefore + " 3")),
-                        LessonObservation.of(1, read, lab("leader 2 8 2", "leader 3 9 3")));
+        var history = List.of(
+                LessonObservation.of(0, lab("leader 2 8 2", "leader 3 " + commitBefore + " 3")),
+                LessonObservation.of(1, read, lab("leader 2 8 2", "leader 3 9 3")));
 
         assertThat(new SafetyChecker(history).findViolation("linearizability").isPresent())
                 .isEqualTo(isStale);
@@ -82,24 +75,14 @@ class SafetyCheckerTest {
 
     @Test
     void onlyTheActionsThatViolateANeverConditionAreForecast() {
-        var paused =
-                lab("leader 2 8 2", "follower 2 8 2").with(Map.of(LabFact.TIME.key(), "paused"));
+        var paused = lab("leader 2 8 2", "follower 2 8 2").with(Map.of(LabFact.TIME.key(), "paused"));
         var history =
-                new StepHistory(
-                        List.of(LessonObservation.of(0, paused)),
-                        new LessonPlaceholders(paused, Map.of()));
-        var conditions =
-                Stream.of(
-                                Map.of(CheckKeyword.TIME, "running"),
-                                Map.of(CheckKeyword.NODE, "turtle2", CheckKeyword.IS, "stopped"))
-                        .map(
-                                it ->
-                                        new StepCondition(
-                                                StepCondition.When.NEVER,
-                                                new Clauses(it),
-                                                "No.",
-                                                Optional.empty()))
-                        .toList();
+                new StepHistory(List.of(LessonObservation.of(0, paused)), new LessonPlaceholders(paused, Map.of()));
+        var conditions = Stream.of(
+                        Map.of(CheckKeyword.TIME, "running"),
+                        Map.of(CheckKeyword.NODE, "turtle2", CheckKeyword.IS, "stopped"))
+                .map(it -> new StepCondition(StepCondition.When.NEVER, new Clauses(it), "No.", Optional.empty()))
+                .toList();
 
         assertThat(new DeadEndForecast(history, conditions).findAll())
                 .containsOnlyKeys("time_full", "time_tenth", "time_hundredth", "kill turtle2");

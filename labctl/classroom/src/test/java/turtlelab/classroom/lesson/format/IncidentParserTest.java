@@ -18,8 +18,7 @@ import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 
 class IncidentParserTest {
-    private static final String RULES =
-            """
+    private static final String RULES = """
             title: Slow
             minutes: 2
             start: {nodes: 3, then: [kill: "{node.name}", "labctl ctl --endpoints {other} put a b"]}
@@ -31,12 +30,10 @@ class IncidentParserTest {
               solve: ["labctl start {node.name}"]
               signs: [{ command: labctl status, matches: status, shows: one is down }]
             """;
-    private static final String TEXT =
-            "# pager\nIt is\nslow.\n# cause\n{node.name}\n# repair\nr\n# worse\nw\n";
+    private static final String TEXT = "# pager\nIt is\nslow.\n# cause\n{node.name}\n# repair\nr\n# worse\nw\n";
 
     private static RawLesson files(String rules, String text) {
-        return new RawLesson(
-                "01-slow", "here", Map.of(RawLesson.RULES, rules, RawLesson.TEXT, text));
+        return new RawLesson("01-slow", "here", Map.of(RawLesson.RULES, rules, RawLesson.TEXT, text));
     }
 
     @Test
@@ -46,10 +43,7 @@ class IncidentParserTest {
         assertThat(definition.lesson().lessonSetup().then())
                 .containsExactly(
                         new LessonLine.Operation(LabOperation.KILL, "turtle3", 1),
-                        new LessonLine.Run(
-                                List.of("ctl", "--endpoints", "{turtle1}", "put", "a", "b"),
-                                false,
-                                ""));
+                        new LessonLine.Run(List.of("ctl", "--endpoints", "{turtle1}", "put", "a", "b"), false, ""));
         assertThat(definition.lesson().values(CheckKeyword.NODE)).containsExactly("turtle3");
         assertThat(definition.incident().pager()).isEqualTo("It is slow.");
         assertThat(definition.incident().debrief().cause()).isEqualTo("turtle3");
@@ -60,8 +54,7 @@ class IncidentParserTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "par-steps | par-step | lesson.yaml:5: 'par-step' is not a known key here: did you"
-                        + " mean",
+                "par-steps | par-step | lesson.yaml:5: 'par-step' is not a known key here: did you" + " mean",
                 "running: 2 | runing: 2 | lesson.yaml:6: 'runing' is not a known key",
                 "not-now | once | lesson.yaml:7: a repair is judged by its result",
                 "nodes: 3 | nodes: 2 | three nodes or more",
@@ -87,10 +80,8 @@ class IncidentParserTest {
     @Test
     void aPackHoldsLessonsAndIncidentsApart(@TempDir Path folder) throws IOException {
         var lesson = LessonFixtures.with("title", "title");
-        var pack =
-                Files.write(
-                        folder.resolve("p.zip"),
-                        LessonPack.of(new LessonCatalog(List.of(files(RULES, TEXT), lesson))));
+        var pack = Files.write(
+                folder.resolve("p.zip"), LessonPack.of(new LessonCatalog(List.of(files(RULES, TEXT), lesson))));
 
         assertThat(LessonCatalog.at(pack).incidents().names()).containsExactly("slow");
         assertThat(LessonCatalog.at(pack).lessons().names()).containsExactly(lesson.name());

@@ -73,20 +73,11 @@ class LessonCommandPolicyTest {
 
     @Test
     void anExpandedAddressMustHaveAPortOfTheLab() {
-        var policy =
-                new LessonCommandPolicy(new LessonScope("127.0.0.2:2379"::equals, "/s", "/c", ""));
+        var policy = new LessonCommandPolicy(new LessonScope("127.0.0.2:2379"::equals, "/s", "/c", ""));
 
         assertThat(policy.check(List.of("ctl", "--endpoints", "http://127.0.0.2:2379", "get", "a")))
                 .isFalse();
-        assertThatThrownBy(
-                        () ->
-                                policy.check(
-                                        List.of(
-                                                "ctl",
-                                                "--endpoints",
-                                                "http://127.0.0.2:1",
-                                                "get",
-                                                "a")))
+        assertThatThrownBy(() -> policy.check(List.of("ctl", "--endpoints", "http://127.0.0.2:1", "get", "a")))
                 .hasMessageContaining("not an address of the lab");
     }
 }

@@ -6,8 +6,7 @@ import java.util.Map;
 public final class LessonFixtures {
     public static final String CONDITION = "{ now: { healthy: 2 }, else: All run. }";
 
-    static final String RULES =
-            """
+    static final String RULES = """
             title: Small
             goal: You can.
             minutes: 5
@@ -19,8 +18,7 @@ public final class LessonFixtures {
                 solve:
                   - labctl kill leader
             why: Because.
-            """
-                    .formatted(CONDITION);
+            """.formatted(CONDITION);
     static final String TEXT = "# kill\nKill {leader.name}.\n";
 
     private LessonFixtures() {}
@@ -29,11 +27,7 @@ public final class LessonFixtures {
         return new RawLesson(
                 "01-small",
                 "small",
-                Map.of(
-                        RawLesson.RULES,
-                        RULES.replace(old, other),
-                        RawLesson.TEXT,
-                        TEXT.replace(old, other)));
+                Map.of(RawLesson.RULES, RULES.replace(old, other), RawLesson.TEXT, TEXT.replace(old, other)));
     }
 
     static RawLesson good() {

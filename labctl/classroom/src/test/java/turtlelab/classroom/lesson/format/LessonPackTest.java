@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LessonPackTest {
     private static final String RULES = "01-small/lesson.yaml";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void whatIsPackedIsReadAgainInTheOrderOfItsNumbers() throws IOException {
@@ -36,11 +37,7 @@ class LessonPackTest {
 
     @Test
     void aLessonWithAMistakeIsNotPacked() {
-        assertThatThrownBy(
-                        () ->
-                                LessonPack.of(
-                                        new LessonCatalog(
-                                                List.of(LessonFixtures.with("healthy", "well")))))
+        assertThatThrownBy(() -> LessonPack.of(new LessonCatalog(List.of(LessonFixtures.with("healthy", "well")))))
                 .hasMessageContaining("lesson.yaml:8");
     }
 
@@ -68,8 +65,7 @@ class LessonPackTest {
     @Test
     void anotherFileIsNoPack() throws IOException {
         var file = Files.writeString(folder.resolve("a.zip"), "hello");
-        assertThatThrownBy(() -> LessonCatalog.at(file))
-                .hasMessageContaining("not a ZIP with a list");
+        assertThatThrownBy(() -> LessonCatalog.at(file)).hasMessageContaining("not a ZIP with a list");
     }
 
     @Test
@@ -78,15 +74,12 @@ class LessonPackTest {
         Files.writeString(lesson.resolve(RawLesson.RULES), LessonFixtures.RULES);
         var elsewhere = Files.writeString(folder.resolve("notes"), LessonFixtures.TEXT);
         Files.createSymbolicLink(lesson.resolve(RawLesson.TEXT), elsewhere);
-        assertThatThrownBy(() -> LessonCatalog.at(folder))
-                .hasMessageContaining("text.md is a link");
+        assertThatThrownBy(() -> LessonCatalog.at(folder)).hasMessageContaining("text.md is a link");
     }
 
     private static Map<String, String> packed() throws IOException {
         var files = new TreeMap<String, String>();
-        var bytes =
-                new ByteArrayInputStream(
-                        LessonPack.of(new LessonCatalog(List.of(LessonFixtures.good()))));
+        var bytes = new ByteArrayInputStream(LessonPack.of(new LessonCatalog(List.of(LessonFixtures.good()))));
         try (var zip = new ZipInputStream(bytes, UTF_8)) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 files.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));

@@ -20,36 +20,18 @@ class RawLessonTest {
 
     @Test
     void anUnknownWordIsRefusedWithItsLineAndTheNearestRightOne() {
-        refused(
-                "healthy",
-                "helthy",
-                "lesson.yaml:8: 'helthy' is not a known key here: did you mean 'healthy'?");
-        refused(
-                "minutes",
-                "minuts",
-                "lesson.yaml:3: 'minuts' is not a known key here: did you mean 'minutes'?");
-        refused(
-                "labctl kill",
-                "labctl kil",
-                "lesson.yaml:10: 'kil' is not a known command for a lesson: did you");
-        refused(
-                "right: soon",
-                "right: sooon",
-                "lesson.yaml:7: 'sooon' is not a known answer: did you mean");
-        refused(
-                "leader.name",
-                "leeder.name",
-                "text.md:2: 'leeder.name' is not a known placeholder: did");
+        refused("healthy", "helthy", "lesson.yaml:8: 'helthy' is not a known key here: did you mean 'healthy'?");
+        refused("minutes", "minuts", "lesson.yaml:3: 'minuts' is not a known key here: did you mean 'minutes'?");
+        refused("labctl kill", "labctl kil", "lesson.yaml:10: 'kil' is not a known command for a lesson: did you");
+        refused("right: soon", "right: sooon", "lesson.yaml:7: 'sooon' is not a known answer: did you mean");
+        refused("leader.name", "leeder.name", "text.md:2: 'leeder.name' is not a known placeholder: did");
     }
 
     @Test
     void aValueThatCannotBeIsRefused() {
         refused("minutes: 5", "minutes: five", "lesson.yaml:3: 'minutes': 'five' is not a number");
         refused("healthy: 2", "healthy: two", "lesson.yaml:8: healthy: 'two' is not a number");
-        refused(
-                "leader: turtle1",
-                "leader: turtle4",
-                "lesson.yaml:4: 'turtle4' is not a known running node");
+        refused("leader: turtle1", "leader: turtle4", "lesson.yaml:4: 'turtle4' is not a known running node");
         refused("goal: You can.\n", "", "lesson.yaml:1: 'goal' is missing");
     }
 
@@ -79,24 +61,17 @@ class RawLessonTest {
 
     @Test
     void aSolutionStartsNoOtherProgram() {
-        refused(
-                "kill leader",
-                "exec turtle1 -- id",
-                "lesson.yaml:10: 'exec' is not a known command for a lesson");
+        refused("kill leader", "exec turtle1 -- id", "lesson.yaml:10: 'exec' is not a known command for a lesson");
         refused("kill leader", "ctl lock a id", "lesson.yaml:10: 'lock' may reach beyond the lab");
         refused("kill leader", "kill leader; id", "lesson.yaml:10: no shell reads this line");
-        refused(
-                "kill leader",
-                "down --lab /",
-                "lesson.yaml:10: a lesson acts on the learner's lab");
+        refused("kill leader", "down --lab /", "lesson.yaml:10: a lesson acts on the learner's lab");
     }
 
     @Test
     void quotesKeepAWordTogetherAndAKeyMayBeCalledLock() {
         var lesson = LessonFixtures.with("kill leader", "ctl put lock 'a; b'").parse();
         assertThat(lesson.step(1).lines(LessonStep.Variant.SOLVE))
-                .containsExactly(
-                        new LessonLine.Run(List.of("ctl", "put", "lock", "a; b"), false, ""));
+                .containsExactly(new LessonLine.Run(List.of("ctl", "put", "lock", "a; b"), false, ""));
     }
 
     @Test

@@ -45,9 +45,8 @@ class SeatReporterTest {
         room.isGone = false;
         assertThat(sentUntil(186, _ -> 7)).containsExactly(180, 185);
         assertThat(room.heard.get(8))
-                .startsWith(
-                        "/seat/at {\"lesson\":\"quorum\",\"step\":1,\"met\":false,\"attempts\":7,"
-                                + "\"hints\":0,\"seconds\":180,\"version\":\"1\",");
+                .startsWith("/seat/at {\"lesson\":\"quorum\",\"step\":1,\"met\":false,\"attempts\":7,"
+                        + "\"hints\":0,\"seconds\":180,\"version\":\"1\",");
     }
 
     @Test

@@ -34,25 +34,23 @@ class SeatSessionTest {
     private Optional<String> attend(Runnable hourly) throws InterruptedException {
         var reporting = Thread.currentThread();
         var hours = new RecordingClock();
-        var time =
-                new Clock() {
-                    @Override
-                    public long nanos() {
-                        return hours.nanos();
-                    }
+        var time = new Clock() {
+            @Override
+            public long nanos() {
+                return hours.nanos();
+            }
 
-                    @Override
-                    public void pause(Duration length) throws InterruptedException {
-                        if (!Thread.currentThread().equals(reporting)) {
-                            new CountDownLatch(1).await();
-                        }
-                        hours.pause(Duration.ofHours(1));
-                        hourly.run();
-                    }
-                };
+            @Override
+            public void pause(Duration length) throws InterruptedException {
+                if (!Thread.currentThread().equals(reporting)) {
+                    new CountDownLatch(1).await();
+                }
+                hours.pause(Duration.ofHours(1));
+                hourly.run();
+            }
+        };
         InstantSource wall = () -> Instant.EPOCH.plusNanos(hours.nanos());
-        return new SeatSession(folder, new FakeLearner(), time, wall)
-                .run(membership, room.client());
+        return new SeatSession(folder, new FakeLearner(), time, wall).run(membership, room.client());
     }
 
     @Test

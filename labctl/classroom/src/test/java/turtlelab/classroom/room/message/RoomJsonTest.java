@@ -28,19 +28,18 @@ class RoomJsonTest {
 
     @Test
     void aFieldOfALaterVersionIsIgnored() {
-        assertThat(RoomJson.read("{\"after\":3,\"later\":1}", SeatMessage.Listen.class).after())
+        assertThat(RoomJson.read("{\"after\":3,\"later\":1}", SeatMessage.Listen.class)
+                        .after())
                 .isEqualTo(3);
     }
 
     @Test
     void limitsCountCharactersAndNameTheFix() {
         var json = "{\"raised\":true,\"text\":\"%s\"}";
-        assertThat(RoomJson.read(json.formatted("🐢".repeat(200)), SeatMessage.Help.class).raised())
+        assertThat(RoomJson.read(json.formatted("🐢".repeat(200)), SeatMessage.Help.class)
+                        .raised())
                 .isTrue();
-        assertThatThrownBy(
-                        () ->
-                                RoomJson.read(
-                                        json.formatted("x".repeat(201)), SeatMessage.Help.class))
+        assertThatThrownBy(() -> RoomJson.read(json.formatted("x".repeat(201)), SeatMessage.Help.class))
                 .hasMessage("the question has 201 characters: shorten it to 200");
     }
 
@@ -52,8 +51,7 @@ class RoomJsonTest {
 
     @Test
     void aSeatTakenWithAnOlderVersionSharesNoDetails() {
-        var json =
-                """
+        var json = """
                 {"address":"127.0.0.1","ticket":{"seat":1,"token":"t"},"name":"",
                  "mayReset":false,"joined":1}
                 """;

@@ -23,8 +23,7 @@ class RoomRosterTest {
     @Test
     void rejoiningWithTheTokenKeepsTheRow() {
         room.at(ada, 2, false, 0, 0);
-        var again =
-                roster.join(RosterFixture.HERE, ada, new SeatMessage.Join(roster.code(), "Ada L."));
+        var again = roster.join(RosterFixture.HERE, ada, new SeatMessage.Join(roster.code(), "Ada L."));
         assertThat(again).isEqualTo(new SeatTicket(1, ada));
         assertThat(roster.rows())
                 .extracting(RosterRow::name, RosterRow::step)
@@ -55,9 +54,7 @@ class RoomRosterTest {
         roster.help(ada, HAND);
         var waiting = roster.listen(ada, new SeatMessage.Listen(0));
         roster.say(1, "Count\nthe voters.");
-        assertThat(waiting.getNow(List.of()))
-                .extracting(TeacherNotice::text)
-                .containsExactly("Count the voters.");
+        assertThat(waiting.getNow(List.of())).extracting(TeacherNotice::text).containsExactly("Count the voters.");
         assertThat(room.notices(bob, 0)).isEmpty();
         assertThat(roster.rows()).noneMatch(RosterRow::hand);
     }

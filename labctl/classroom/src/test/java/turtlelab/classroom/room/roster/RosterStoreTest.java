@@ -38,8 +38,7 @@ class RosterStoreTest {
     @Test
     void theFileIsTheTeachersAloneAndHoldsNoTokenOrAddress() throws IOException {
         assertThat(Files.readString(file)).contains("Ada").doesNotContain(ada, "127.0.0.1");
-        assertThat(Files.getPosixFilePermissions(file))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
@@ -62,13 +61,11 @@ class RosterStoreTest {
 
     @Test
     void aSeatStoredWithoutDetailsIsRead() throws IOException {
-        var line =
-                """
+        var line = """
                 {"seat":2,"name":"Bob","digest":"d","at":{"lesson":"quorum","step":1,"met":false,\
                 "attempts":0,"hints":0,"seconds":0,"version":"1"},"settled":0,"heard":%d,\
                 "hand":{"since":0,"question":""},"farewell":""}
-                """
-                        .formatted(room.now.toEpochMilli());
+                """.formatted(room.now.toEpochMilli());
         Files.writeString(file, line, StandardOpenOption.APPEND);
 
         assertThat(RosterCsv.of(room.reopened().rows())).contains("2,Bob,quorum,1,0,0,0,working");

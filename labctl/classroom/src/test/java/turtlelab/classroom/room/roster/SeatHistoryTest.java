@@ -75,8 +75,7 @@ class SeatHistoryTest {
 
     @Test
     void theHistoryIsBounded() {
-        IntStream.rangeClosed(0, SeatHistory.MAX_ITEMS)
-                .forEach(it -> report(ada, "l" + it, predicting(1)));
+        IntStream.rangeClosed(0, SeatHistory.MAX_ITEMS).forEach(it -> report(ada, "l" + it, predicting(1)));
 
         assertThat(room.first().history().lessons()).hasSize(SeatHistory.MAX_ITEMS);
     }

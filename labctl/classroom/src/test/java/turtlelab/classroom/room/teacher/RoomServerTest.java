@@ -53,13 +53,8 @@ class RoomServerTest {
     }
 
     private void openAt(RoomAddress where) throws IOException {
-        roomRoster =
-                new RoomRoster(
-                        folder.store(),
-                        Map.of(),
-                        List.of("molasses"),
-                        InstantSource.system(),
-                        new SecureRandom());
+        roomRoster = new RoomRoster(
+                folder.store(), Map.of(), List.of("molasses"), InstantSource.system(), new SecureRandom());
         server = RoomServer.open(where, roomRoster, folder, time);
     }
 
@@ -70,9 +65,7 @@ class RoomServerTest {
 
     private SeatClient join(String name) throws IOException {
         var roomTransport = RoomTransport.to(server.address());
-        var ticket =
-                new SeatClient(roomTransport, "")
-                        .join(new SeatMessage.Join(roomRoster.code(), name));
+        var ticket = new SeatClient(roomTransport, "").join(new SeatMessage.Join(roomRoster.code(), name));
         return new SeatClient(roomTransport, ticket.token());
     }
 
@@ -90,11 +83,9 @@ class RoomServerTest {
                 var name = "learner " + i;
                 heard.add(seats.submit(() -> attend(name, seated)));
             }
-            assertThat(seated.await(TestTimeouts.seconds(100), TimeUnit.SECONDS)).isTrue();
-            assertThat(
-                            folder.send(
-                                    new TeacherCommand.Say(RoomRoster.EVERYBODY, "Break."),
-                                    TeacherCommand.Done.class))
+            assertThat(seated.await(TestTimeouts.seconds(100), TimeUnit.SECONDS))
+                    .isTrue();
+            assertThat(folder.send(new TeacherCommand.Say(RoomRoster.EVERYBODY, "Break."), TeacherCommand.Done.class))
                     .contains(new TeacherCommand.Done(50));
         }
         assertThat(heard).allMatch(it -> it.resultNow().getFirst().text().equals("Break."));
@@ -156,15 +147,15 @@ class RoomServerTest {
     }
 
     private int status(String path, String origin, String token, String json) throws Exception {
-        var request =
-                HttpRequest.newBuilder(URI.create(server.address().url() + path))
-                        .header("Content-Type", "application/json")
-                        .header("Authorization", "Bearer " + token)
-                        .POST(HttpRequest.BodyPublishers.ofString(json));
+        var request = HttpRequest.newBuilder(URI.create(server.address().url() + path))
+                .header("Content-Type", "application/json")
+                .header("Authorization", "Bearer " + token)
+                .POST(HttpRequest.BodyPublishers.ofString(json));
         if (!origin.isEmpty()) {
             request.header("Origin", origin);
         }
-        try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (var client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             return client.send(request.build(), HttpResponse.BodyHandlers.discarding())
                     .statusCode();
         }

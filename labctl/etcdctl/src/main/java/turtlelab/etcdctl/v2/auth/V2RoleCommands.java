@@ -71,10 +71,9 @@ public final class V2RoleCommands {
 
     private void change(String how) {
         var path = GoText.json(path());
-        var permissions =
-                permissions().stream()
-                        .map(it -> "\"%s\":[%s]".formatted(it, path))
-                        .collect(Collectors.joining(","));
+        var permissions = permissions().stream()
+                .map(it -> "\"%s\":[%s]".formatted(it, path))
+                .collect(Collectors.joining(","));
         var name = name();
         api.get(resource(name)); // a missing role must fail with the GET's error message
         var json = "{%s,\"%s\":{\"kv\":{%s}}}".formatted(role(name), how, permissions);
@@ -97,7 +96,10 @@ public final class V2RoleCommands {
     private List<String> permissions() {
         ParsedFlags flags = v2Invocation.flags();
         boolean both = flags.isOn("readwrite") || flags.isOn("rw");
-        if (Stream.of(flags.isOn(READ), flags.isOn(WRITE), both).filter(it -> it).count() != 1) {
+        if (Stream.of(flags.isOn(READ), flags.isOn(WRITE), both)
+                        .filter(it -> it)
+                        .count()
+                != 1) {
             throw failed("Please specify exactly one of --read, --write or --readwrite");
         }
         return both ? List.of(READ, WRITE) : List.of(flags.isOn(READ) ? READ : WRITE);

@@ -30,7 +30,8 @@ public final class V2UserCommands {
 
     public void get() {
         var user = api.get(resource(name()));
-        var roles = user.at("roles").items().stream().map(it -> " " + it.at("role").text());
+        var roles =
+                user.at("roles").items().stream().map(it -> " " + it.at("role").text());
         out.println("User: " + user.at("user").text());
         out.println("Roles: " + roles.collect(Collectors.joining()));
     }
@@ -46,8 +47,7 @@ public final class V2UserCommands {
         if (api.exists(resource(name))) {
             throw new CtlException(V2AuthClient.FAILED, "User " + name + " already exists");
         }
-        var password =
-                colon < 0 ? v2Invocation.password("New password: ") : given.substring(colon + 1);
+        var password = colon < 0 ? v2Invocation.password("New password: ") : given.substring(colon + 1);
         putPassword(name, password);
         out.println("User " + name + " created");
     }
@@ -59,9 +59,7 @@ public final class V2UserCommands {
     }
 
     private void putPassword(String name, String password) {
-        api.put(
-                resource(name),
-                "{%s,\"password\":%s}".formatted(user(name), GoText.json(password)));
+        api.put(resource(name), "{%s,\"password\":%s}".formatted(user(name), GoText.json(password)));
     }
 
     public void remove() {

@@ -47,9 +47,7 @@ public final class BackupCommand {
         }
         try (var lock = FileChannel.open(data.resolve(LOCK), StandardOpenOption.WRITE)) {
             if (!isFree(lock)) {
-                throw failed(
-                        "%s is in use: stop its node first, or use 'snapshot save'"
-                                .formatted(data));
+                throw failed("%s is in use: stop its node first, or use 'snapshot save'".formatted(data));
             }
             copy(data, backup);
             copyAll(wal("wal-dir", data), wal("backup-wal-dir", backup));
@@ -63,9 +61,7 @@ public final class BackupCommand {
         v2Invocation
                 .streams()
                 .err()
-                .println(
-                        "start it once with: turtled --force-new-cluster --data-dir "
-                                + backup.getParent());
+                .println("start it once with: turtled --force-new-cluster --data-dir " + backup.getParent());
     }
 
     private Path required(String flag) {

@@ -19,25 +19,18 @@ final class DeadlineSender {
 
     private DeadlineSender() {}
 
-    static V2Reply send(
-            HttpTransport transport,
-            String endpoint,
-            V2HttpRequest request,
-            Optional<Deadline> deadline)
+    static V2Reply send(HttpTransport transport, String endpoint, V2HttpRequest request, Optional<Deadline> deadline)
             throws NoReplyException, V2UnavailableException {
         return deadline.isPresent()
                 ? before(deadline.get(), transport, endpoint, request)
                 : transport.execute(endpoint, request);
     }
 
-    private static V2Reply before(
-            Deadline deadline, HttpTransport transport, String endpoint, V2HttpRequest request)
+    private static V2Reply before(Deadline deadline, HttpTransport transport, String endpoint, V2HttpRequest request)
             throws NoReplyException, V2UnavailableException {
         if (deadline.isOver()) throw V2UnavailableException.timedOut();
         var reply = new CompletableFuture<V2Reply>();
-        Thread.ofVirtual()
-                .name("v2-request")
-                .start(() -> complete(reply, transport, endpoint, request));
+        Thread.ofVirtual().name("v2-request").start(() -> complete(reply, transport, endpoint, request));
         try {
             return reply.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
@@ -52,10 +45,7 @@ final class DeadlineSender {
     }
 
     private static void complete(
-            CompletableFuture<V2Reply> reply,
-            HttpTransport transport,
-            String endpoint,
-            V2HttpRequest request) {
+            CompletableFuture<V2Reply> reply, HttpTransport transport, String endpoint, V2HttpRequest request) {
         try {
             reply.complete(transport.execute(endpoint, request));
         } catch (NoReplyException | RuntimeException e) {

@@ -28,8 +28,7 @@ public final class V2ClusterClient {
     private static final int UNAVAILABLE = 503;
 
     private static final Comparator<V2MemberInfo> BY_ID =
-            Comparator.comparingInt((V2MemberInfo it) -> it.id().length())
-                    .thenComparing(V2MemberInfo::id);
+            Comparator.comparingInt((V2MemberInfo it) -> it.id().length()).thenComparing(V2MemberInfo::id);
 
     private final HttpTransport transport;
     private final Optional<Deadline> deadline;
@@ -45,10 +44,7 @@ public final class V2ClusterClient {
      * @param debug receives each request as a curl command
      */
     V2ClusterClient(
-            HttpTransport transport,
-            EndpointResolver resolver,
-            Optional<Deadline> deadline,
-            Consumer<String> debug) {
+            HttpTransport transport, EndpointResolver resolver, Optional<Deadline> deadline, Consumer<String> debug) {
         this.transport = transport;
         this.resolver = resolver;
         this.deadline = deadline;
@@ -61,8 +57,10 @@ public final class V2ClusterClient {
 
     /** Switches to all client URLs that the members advertise. */
     void sync(UnaryOperator<String> route) throws V2UnavailableException {
-        var published =
-                members().stream().flatMap(it -> it.clientUrls().stream()).map(route).toList();
+        var published = members().stream()
+                .flatMap(it -> it.clientUrls().stream())
+                .map(route)
+                .toList();
         if (!published.isEmpty()) {
             first = Math.max(0, published.indexOf(endpoints().get(first)));
             resolver = new EndpointResolver(published, resolver.lookup());
@@ -96,8 +94,7 @@ public final class V2ClusterClient {
     }
 
     /** Opens a long poll with failover and returns once the headers arrive. No deadline applies. */
-    public V2StreamingReply watch(V2HttpRequest request)
-            throws V2UnavailableException, InterruptedException {
+    public V2StreamingReply watch(V2HttpRequest request) throws V2UnavailableException, InterruptedException {
         return withFailover(request, it -> transport.longPoll(it, request));
     }
 
@@ -106,8 +103,8 @@ public final class V2ClusterClient {
         T send(String endpoint) throws NoReplyException, V2UnavailableException, X;
     }
 
-    private <T extends V2Response, X extends Exception> T withFailover(
-            V2HttpRequest request, Attempt<T, X> attempt) throws V2UnavailableException, X {
+    private <T extends V2Response, X extends Exception> T withFailover(V2HttpRequest request, Attempt<T, X> attempt)
+            throws V2UnavailableException, X {
         var failures = new ArrayList<String>();
         var response = tryEach(request, attempt, failures);
         if (response.isEmpty() && refreshEndpoints()) {
@@ -125,8 +122,7 @@ public final class V2ClusterClient {
     }
 
     private <T extends V2Response, X extends Exception> Optional<T> tryEach(
-            V2HttpRequest request, Attempt<T, X> attempt, List<String> failures)
-            throws V2UnavailableException, X {
+            V2HttpRequest request, Attempt<T, X> attempt, List<String> failures) throws V2UnavailableException, X {
         var endpoints = endpoints();
         for (int i = 0; i < endpoints.size(); i++) {
             int index = (first + i) % endpoints.size();
@@ -144,8 +140,7 @@ public final class V2ClusterClient {
                 }
             } catch (NoReplyException e) {
                 failures.add(e.text());
-                if (e.wasSent() && !request.isRetryable())
-                    throw V2UnavailableException.of(failures);
+                if (e.wasSent() && !request.isRetryable()) throw V2UnavailableException.of(failures);
             }
         }
         return Optional.empty();
@@ -153,10 +148,8 @@ public final class V2ClusterClient {
 
     private static String serverFailure(String endpoint, int status) {
         return switch (status) {
-            case INTERNAL_ERROR, UNAVAILABLE ->
-                    "client: etcd member " + endpoint + " has no leader";
-            default ->
-                    "client: etcd member %s returns server error [%d]".formatted(endpoint, status);
+            case INTERNAL_ERROR, UNAVAILABLE -> "client: etcd member " + endpoint + " has no leader";
+            default -> "client: etcd member %s returns server error [%d]".formatted(endpoint, status);
         };
     }
 

@@ -25,34 +25,25 @@ public final class V2Flags {
     public static final String HELP = "help";
 
     /** All of them. */
-    public static final List<FlagSpec> GLOBAL =
-            List.of(
-                    FlagSpec.text(GlobalFlags.ENDPOINTS, "client URLs, separated by commas"),
-                    FlagSpec.text(ENDPOINT, "old name of --endpoints"),
-                    FlagSpec.text(PEERS, "older name of --endpoints").or('C'),
-                    FlagSpec.onOff(NO_SYNC, "use only these endpoints, not all members"),
-                    FlagSpec.text(OUTPUT, "simple, extended or json").or('o'),
-                    FlagSpec.onOff(GlobalFlags.DEBUG, "print each request as a curl command"),
-                    FlagSpec.duration(TIMEOUT, "timeout of each request (2s)"),
-                    FlagSpec.duration(TOTAL_TIMEOUT, "timeout of the whole command (5s)"),
-                    FlagSpec.text(USERNAME, "user, or user:password").or('u'),
-                    SrvDiscoveryFlags.domain('D'),
-                    SrvDiscoveryFlags.insecure(),
-                    FlagSpec.text(CERT_FILE, "client certificate file"),
-                    FlagSpec.text(KEY_FILE, "client key file"),
-                    FlagSpec.text(CA_FILE, "CA file for verifying servers"),
-                    FlagSpec.onOff(HELP, "show help").or('h'));
+    public static final List<FlagSpec> GLOBAL = List.of(
+            FlagSpec.text(GlobalFlags.ENDPOINTS, "client URLs, separated by commas"),
+            FlagSpec.text(ENDPOINT, "old name of --endpoints"),
+            FlagSpec.text(PEERS, "older name of --endpoints").or('C'),
+            FlagSpec.onOff(NO_SYNC, "use only these endpoints, not all members"),
+            FlagSpec.text(OUTPUT, "simple, extended or json").or('o'),
+            FlagSpec.onOff(GlobalFlags.DEBUG, "print each request as a curl command"),
+            FlagSpec.duration(TIMEOUT, "timeout of each request (2s)"),
+            FlagSpec.duration(TOTAL_TIMEOUT, "timeout of the whole command (5s)"),
+            FlagSpec.text(USERNAME, "user, or user:password").or('u'),
+            SrvDiscoveryFlags.domain('D'),
+            SrvDiscoveryFlags.insecure(),
+            FlagSpec.text(CERT_FILE, "client certificate file"),
+            FlagSpec.text(KEY_FILE, "client key file"),
+            FlagSpec.text(CA_FILE, "CA file for verifying servers"),
+            FlagSpec.onOff(HELP, "show help").or('h'));
 
-    private static final List<String> IN_THE_ENVIRONMENT =
-            List.of(
-                    GlobalFlags.ENDPOINTS,
-                    ENDPOINT,
-                    PEERS,
-                    USERNAME,
-                    SrvDiscoveryFlags.DOMAIN,
-                    CERT_FILE,
-                    KEY_FILE,
-                    CA_FILE);
+    private static final List<String> IN_THE_ENVIRONMENT = List.of(
+            GlobalFlags.ENDPOINTS, ENDPOINT, PEERS, USERNAME, SrvDiscoveryFlags.DOMAIN, CERT_FILE, KEY_FILE, CA_FILE);
 
     private V2Flags() {}
 

@@ -89,9 +89,8 @@ public final class V2Invocation {
         var settings = new V2Settings(flags);
         var transport = settings.transport(this::password);
         var limit = settings.totalTimeout();
-        var opened =
-                settings.cluster(
-                        transport, Optional.of(Deadline.in(limit, time())), streams().err());
+        var opened = settings.cluster(
+                transport, Optional.of(Deadline.in(limit, time())), streams().err());
         if (settings.syncs()) {
             sync(settings, opened);
         }

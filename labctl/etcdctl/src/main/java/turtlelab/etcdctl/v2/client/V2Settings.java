@@ -32,8 +32,7 @@ record V2Settings(ParsedFlags flags) {
     V2ClusterClient cluster(HttpTransport transport, Optional<Deadline> deadline, PrintStream err) {
         var known = endpoints();
         var resolver = new EndpointResolver(known, () -> resolveAgain(known));
-        return new V2ClusterClient(
-                transport, resolver, deadline, isDebug() ? err::println : _ -> {});
+        return new V2ClusterClient(transport, resolver, deadline, isDebug() ? err::println : _ -> {});
     }
 
     /** Keeps the known endpoints if DNS is unreachable too. */
@@ -48,8 +47,7 @@ record V2Settings(ParsedFlags flags) {
     /** Creates the transport, prompting for a missing password. */
     HttpTransport transport(UnaryOperator<String> password) {
 
-        return new HttpTransport(
-                flags.duration(V2Flags.TIMEOUT, TIMEOUT), credentials(password), tls());
+        return new HttpTransport(flags.duration(V2Flags.TIMEOUT, TIMEOUT), credentials(password), tls());
     }
 
     Duration totalTimeout() {
@@ -77,13 +75,12 @@ record V2Settings(ParsedFlags flags) {
     }
 
     private List<String> endpoints() {
-        var given =
-                SrvDiscoveryFlags.endpoints(flags)
-                        .map(it -> String.join(",", it))
-                        .or(() -> given(GlobalFlags.ENDPOINTS))
-                        .or(() -> given(V2Flags.ENDPOINT))
-                        .or(() -> given(V2Flags.PEERS))
-                        .orElse(DEFAULT_ENDPOINTS);
+        var given = SrvDiscoveryFlags.endpoints(flags)
+                .map(it -> String.join(",", it))
+                .or(() -> given(GlobalFlags.ENDPOINTS))
+                .or(() -> given(V2Flags.ENDPOINT))
+                .or(() -> given(V2Flags.PEERS))
+                .orElse(DEFAULT_ENDPOINTS);
         return Arrays.stream(given.split(","))
                 .filter(it -> !it.isEmpty())
                 .map(V2Settings::endpoint)
@@ -103,8 +100,7 @@ record V2Settings(ParsedFlags flags) {
                 throw new CtlException(1, "endpoint \"%s\" names no host".formatted(text));
             }
             if (!"http".equals(uri.getScheme()) && !Tls.isHttps(url)) {
-                throw new CtlException(
-                        1, "endpoint \"%s\": use http:// or https://".formatted(text));
+                throw new CtlException(1, "endpoint \"%s\": use http:// or https://".formatted(text));
             }
             var path = uri.getRawPath().replaceFirst("/+$", "");
             return uri.getScheme() + "://" + uri.getRawAuthority() + path;
@@ -114,7 +110,6 @@ record V2Settings(ParsedFlags flags) {
     }
 
     private Optional<String> credentials(UnaryOperator<String> password) {
-        return given(V2Flags.USERNAME)
-                .map(it -> it.contains(":") ? it : it + ":" + password.apply("Password: "));
+        return given(V2Flags.USERNAME).map(it -> it.contains(":") ? it : it + ":" + password.apply("Password: "));
     }
 }

@@ -48,9 +48,7 @@ public final class ExecWatchCommand {
     /** Returns the arguments after the key and an optional {@code --}. */
     private List<String> command() {
         var rest = v2Invocation.args().stream().skip(1).toList();
-        return !rest.isEmpty() && rest.getFirst().equals("--")
-                ? rest.subList(1, rest.size())
-                : rest;
+        return !rest.isEmpty() && rest.getFirst().equals("--") ? rest.subList(1, rest.size()) : rest;
     }
 
     private void run(List<String> args, V2KeyEvent change) {

@@ -69,9 +69,7 @@ public final class V2KeyCommands {
 
     public void set() {
         var query = new HashMap<String, String>();
-        flags.text("swap-with-value")
-                .filter(it -> !it.isEmpty())
-                .ifPresent(it -> query.put("prevValue", it));
+        flags.text("swap-with-value").filter(it -> !it.isEmpty()).ifPresent(it -> query.put("prevValue", it));
         putIndex("swap-with-index", query);
         var key = key();
         output.write(keys.put(key, query, fields()));
@@ -80,9 +78,7 @@ public final class V2KeyCommands {
     public void mk() {
         var key = key();
         output.write(
-                flags.isOn("in-order")
-                        ? keys.post(key, fields())
-                        : keys.put(key, Map.of(EXIST, "false"), fields()));
+                flags.isOn("in-order") ? keys.post(key, fields()) : keys.put(key, Map.of(EXIST, "false"), fields()));
     }
 
     public void update() {
@@ -112,9 +108,7 @@ public final class V2KeyCommands {
         var query = new HashMap<String, String>();
         if (flags.isOn(DIR)) query.put(DIR, "true");
         if (flags.isOn("recursive")) query.put("recursive", "true");
-        flags.text("with-value")
-                .filter(it -> !it.isEmpty())
-                .ifPresent(it -> query.put("prevValue", it));
+        flags.text("with-value").filter(it -> !it.isEmpty()).ifPresent(it -> query.put("prevValue", it));
         putIndex("with-index", query);
         writeRemoved(keys.delete(key(), query));
     }
@@ -137,9 +131,7 @@ public final class V2KeyCommands {
     }
 
     private String key() {
-        return flags.args().stream()
-                .findFirst()
-                .orElseThrow(() -> new CtlException(USAGE, "Error:  key required"));
+        return flags.args().stream().findFirst().orElseThrow(() -> new CtlException(USAGE, "Error:  key required"));
     }
 
     private Map<String, String> ttl() {

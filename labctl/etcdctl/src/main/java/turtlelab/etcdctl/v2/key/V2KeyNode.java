@@ -36,12 +36,9 @@ record V2KeyNode(
 
     /** As etcdctl writes it, which is not as the member wrote it. */
     String json() {
-        var below =
-                nodes.isEmpty()
-                        ? "null"
-                        : nodes.stream()
-                                .map(V2KeyNode::json)
-                                .collect(Collectors.joining(",", "[", "]"));
+        var below = nodes.isEmpty()
+                ? "null"
+                : nodes.stream().map(V2KeyNode::json).collect(Collectors.joining(",", "[", "]"));
         return "{\"key\":"
                 + GoText.json(key)
                 + (isDir ? ",\"dir\":true" : "")

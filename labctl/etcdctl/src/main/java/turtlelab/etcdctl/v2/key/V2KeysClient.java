@@ -33,9 +33,7 @@ final class V2KeysClient {
     }
 
     V2KeyEvent put(String key, Map<String, String> query, Map<String, String> fields) {
-        return event(
-                V2HttpRequest.form(
-                        V2HttpRequest.Method.PUT, path(key, query), new TreeMap<>(fields)));
+        return event(V2HttpRequest.form(V2HttpRequest.Method.PUT, path(key, query), new TreeMap<>(fields)));
     }
 
     V2KeyEvent post(String key, Map<String, String> fields) {
@@ -88,7 +86,11 @@ final class V2KeysClient {
         var key = json.at("cause").text();
         var hint = code.equals(NOT_FOUND) ? v2Invocation.hint(key) : Optional.<String>empty();
         return "%s: %s (%s) [%s]"
-                        .formatted(code, json.at("message").text(), key, json.at("index").text())
+                        .formatted(
+                                code,
+                                json.at("message").text(),
+                                key,
+                                json.at("index").text())
                 + hint.map(it -> "\n" + it).orElse("");
     }
 

@@ -12,11 +12,10 @@ public final class V2WatchCommand {
 
     public V2WatchCommand(V2Invocation v2Invocation) {
         this.v2Invocation = v2Invocation;
-        this.output =
-                new KeyOutput(
-                        v2Invocation.format(),
-                        v2Invocation.streams().out(),
-                        v2Invocation.streams().err());
+        this.output = new KeyOutput(
+                v2Invocation.format(),
+                v2Invocation.streams().out(),
+                v2Invocation.streams().err());
     }
 
     /** Watches until the first change or, with {@code --forever}, until stdout closes. */
@@ -40,7 +39,10 @@ public final class V2WatchCommand {
             return false;
         }
         if (v2Invocation.flags().isOn("recursive")) {
-            v2Invocation.streams().out().println("[" + event.action() + "] " + event.node().key());
+            v2Invocation
+                    .streams()
+                    .out()
+                    .println("[" + event.action() + "] " + event.node().key());
         }
         output.write(event);
         return true;

@@ -91,7 +91,9 @@ public final class ClusterHealthCommand {
             return true;
         }
         var learners = learners();
-        var voters = results.stream().filter(it -> !learners.contains(it.member().id())).toList();
+        var voters = results.stream()
+                .filter(it -> !learners.contains(it.member().id()))
+                .toList();
         long healthy = voters.stream().filter(MemberHealth::isHealthy).count();
         long spare = healthy - Voters.quorum(voters.size());
         if (isVerbose) {
@@ -134,9 +136,8 @@ public final class ClusterHealthCommand {
                 lines.add("%s%s: got %s result from %s".formatted(start, word, word, url));
                 return new MemberHealth(member, isHealthy, lines);
             } catch (NoReplyException e) {
-                lines.add(
-                        "failed to check the health of member %s on %s: Get \"%s/health\": %s"
-                                .formatted(member.id(), url, url, e.text()));
+                lines.add("failed to check the health of member %s on %s: Get \"%s/health\": %s"
+                        .formatted(member.id(), url, url, e.text()));
             }
         }
         var urls = String.join(" ", member.clientUrls());
@@ -146,7 +147,8 @@ public final class ClusterHealthCommand {
 
     private boolean isHealthy(String url) throws NoReplyException {
         var reply = cluster.sendTo(route.apply(url), V2HttpRequest.get("/health"));
-        var health = LightJson.parse(reply.body()).orElseThrow(() -> garbled(reply)).at("health");
+        var health =
+                LightJson.parse(reply.body()).orElseThrow(() -> garbled(reply)).at("health");
         return health.isTrue() || health.text().equals("true");
     }
 

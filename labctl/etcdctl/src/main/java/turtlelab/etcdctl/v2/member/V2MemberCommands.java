@@ -77,16 +77,12 @@ public final class V2MemberCommands {
         var json = peerUrls(List.of(args.getLast()));
         enforce(v2Invocation.guard().beforeAdding(cluster.endpoints(), false));
         try {
-            var reply =
-                    cluster.send(
-                            V2HttpRequest.json(V2HttpRequest.Method.POST, "/v2/members", json));
+            var reply = cluster.send(V2HttpRequest.json(V2HttpRequest.Method.POST, "/v2/members", json));
             if (reply.status() != CREATED) {
                 throw refused(reply);
             }
             var added =
-                    LightJson.parse(reply.body())
-                            .map(V2ClusterClient::member)
-                            .orElseThrow(this::noJson);
+                    LightJson.parse(reply.body()).map(V2ClusterClient::member).orElseThrow(this::noJson);
             out.printf("Added member named %s with ID %s to cluster%n", name, added.id());
             writeBlock(name, added.id(), cluster.members());
         } catch (V2UnavailableException e) {
@@ -95,20 +91,16 @@ public final class V2MemberCommands {
     }
 
     private void enforce(MemberAddGuard.Decision decision) {
-        decision.refusal()
-                .ifPresent(
-                        it -> {
-                            throw new CtlException(FAILED, it);
-                        });
+        decision.refusal().ifPresent(it -> {
+            throw new CtlException(FAILED, it);
+        });
         decision.warning().ifPresent(v2Invocation.streams().err()::println);
     }
 
     private void writeBlock(String name, String id, List<V2MemberInfo> members) {
-        var all =
-                members.stream()
-                        .flatMap(
-                                it -> it.peerUrls().stream().map(url -> naming(it, name, id) + url))
-                        .collect(Collectors.joining(","));
+        var all = members.stream()
+                .flatMap(it -> it.peerUrls().stream().map(url -> naming(it, name, id) + url))
+                .collect(Collectors.joining(","));
         out.println();
         out.println("ETCD_NAME=" + GoText.quoted(name));
         out.println("ETCD_INITIAL_CLUSTER=" + GoText.quoted(all));
@@ -136,8 +128,7 @@ public final class V2MemberCommands {
                 default -> throw refused(reply);
             }
         } catch (V2UnavailableException e) {
-            throw new CtlException(
-                    FAILED, "Received an error trying to remove member " + id + ": " + e.summary());
+            throw new CtlException(FAILED, "Received an error trying to remove member " + id + ": " + e.summary());
         }
     }
 
@@ -146,21 +137,18 @@ public final class V2MemberCommands {
         if (members.stream().anyMatch(it -> it.id().equals(id))) {
             return;
         }
-        var hint =
-                members.stream()
-                        .filter(it -> it.name().equals(id))
-                        .map(V2MemberCommands::useItsId)
-                        .collect(Collectors.joining());
-        throw new CtlException(
-                FAILED, hint + "Couldn't find a member in the cluster with an ID of " + id + ".");
+        var hint = members.stream()
+                .filter(it -> it.name().equals(id))
+                .map(V2MemberCommands::useItsId)
+                .collect(Collectors.joining());
+        throw new CtlException(FAILED, hint + "Couldn't find a member in the cluster with an ID of " + id + ".");
     }
 
     private static String useItsId(V2MemberInfo member) {
         return """
         Found a member named %s; if this is correct, please use its ID, eg:
         \tetcdctl member remove %s
-        """
-                .formatted(member.name(), member.id());
+        """.formatted(member.name(), member.id());
     }
 
     public void update() {
@@ -174,12 +162,9 @@ public final class V2MemberCommands {
         var id = args.getFirst();
         var json = peerUrls(Arrays.asList(args.getLast().split(",")));
         try {
-            var reply =
-                    v2Invocation
-                            .cluster()
-                            .send(
-                                    V2HttpRequest.json(
-                                            V2HttpRequest.Method.PUT, "/v2/members/" + id, json));
+            var reply = v2Invocation
+                    .cluster()
+                    .send(V2HttpRequest.json(V2HttpRequest.Method.PUT, "/v2/members/" + id, json));
             if (reply.status() != NO_CONTENT) {
                 throw refused(reply);
             }
@@ -190,7 +175,8 @@ public final class V2MemberCommands {
     }
 
     private CtlException refused(V2Reply reply) {
-        var message = LightJson.parse(reply.body()).map(it -> it.at("message").text()).orElse("");
+        var message =
+                LightJson.parse(reply.body()).map(it -> it.at("message").text()).orElse("");
         return message.isEmpty()
                 ? new CtlException(FAILED, "unexpected status code " + reply.status())
                 : new CtlException(FAILED, message);
@@ -201,8 +187,6 @@ public final class V2MemberCommands {
     }
 
     private static String peerUrls(List<String> urls) {
-        return urls.stream()
-                .map(GoText::json)
-                .collect(Collectors.joining(",", "{\"peerURLs\":[", "]}"));
+        return urls.stream().map(GoText::json).collect(Collectors.joining(",", "{\"peerURLs\":[", "]}"));
     }
 }

@@ -24,15 +24,11 @@ public record AccessFlags(ParsedFlags flags) {
     }
 
     private ClientCredentials access(String prefix, Optional<Login> login) {
-        var files =
-                new TlsFiles(file(prefix + "cert"), file(prefix + "key"), file(prefix + "cacert"));
-        boolean prefersTls =
-                !files.equals(TlsFiles.NONE) || !flags.isOn(prefix + "insecure-transport", true);
+        var files = new TlsFiles(file(prefix + "cert"), file(prefix + "key"), file(prefix + "cacert"));
+        boolean prefersTls = !files.equals(TlsFiles.NONE) || !flags.isOn(prefix + "insecure-transport", true);
         try {
-            var trust =
-                    files.trustManager(
-                            flags.isOn(prefix + "insecure-skip-tls-verify"),
-                            CaTrustManager.ChainPolicy.NONE);
+            var trust = files.trustManager(
+                    flags.isOn(prefix + "insecure-skip-tls-verify"), CaTrustManager.ChainPolicy.NONE);
             var tls = new Tls(files.identity(), trust);
             return new ClientCredentials(tls, tls, prefersTls, login);
         } catch (TlsFileException e) {
@@ -56,8 +52,6 @@ public record AccessFlags(ParsedFlags flags) {
             var question = prefix.isEmpty() ? "Password: " : "Destination Password: ";
             password = parts.length == 2 ? parts[1] : prompt.secret(question);
         }
-        return user.isEmpty() || password.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Login(user, password));
+        return user.isEmpty() || password.isEmpty() ? Optional.empty() : Optional.of(new Login(user, password));
     }
 }

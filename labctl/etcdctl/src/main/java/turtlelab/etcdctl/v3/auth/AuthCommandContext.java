@@ -23,11 +23,7 @@ record AuthCommandContext(GrpcCluster cluster, ParsedFlags flags, Display displa
 
     /** Returns the only argument, a user or role name. */
     String name(String kind, String command) {
-        return args(
-                        1,
-                        1,
-                        "%s %s command requires %s name as its argument"
-                                .formatted(kind, command, kind))
+        return args(1, 1, "%s %s command requires %s name as its argument".formatted(kind, command, kind))
                 .getFirst();
     }
 
@@ -39,8 +35,7 @@ record AuthCommandContext(GrpcCluster cluster, ParsedFlags flags, Display displa
         return cluster.write(call.compose(AuthGrpc::newBlockingStub));
     }
 
-    void change(Function<AuthGrpc.AuthBlockingStub, Message> call, String done)
-            throws GrpcCallException {
+    void change(Function<AuthGrpc.AuthBlockingStub, Message> call, String done) throws GrpcCallException {
         display.message(write(call), List.of(done));
     }
 }

@@ -20,8 +20,7 @@ public final class V3AuthCommands {
     private final AuthCommandContext context;
     private final StdStreams streams;
 
-    public V3AuthCommands(
-            GrpcCluster cluster, ParsedFlags flags, Display display, StdStreams streams) {
+    public V3AuthCommands(GrpcCluster cluster, ParsedFlags flags, Display display, StdStreams streams) {
         this.context = new AuthCommandContext(cluster, flags, display);
         this.streams = streams;
     }
@@ -54,11 +53,14 @@ public final class V3AuthCommands {
         context.args(0, 0, "auth enable command does not accept any arguments");
         var request = AuthEnableRequest.getDefaultInstance();
         if (isRefused(it -> it.authEnable(request), "root user does not have root role")) {
-            var _ =
-                    isRefused(
-                            it -> it.roleAdd(AuthRoleAddRequest.newBuilder().setName(ROOT).build()),
-                            "role name already exists");
-            var grant = AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT).build();
+            var _ = isRefused(
+                    it -> it.roleAdd(
+                            AuthRoleAddRequest.newBuilder().setName(ROOT).build()),
+                    "role name already exists");
+            var grant = AuthUserGrantRoleRequest.newBuilder()
+                    .setUser(ROOT)
+                    .setRole(ROOT)
+                    .build();
             context.write(it -> it.userGrantRole(grant));
             context.write(it -> it.authEnable(request));
         }
@@ -71,8 +73,7 @@ public final class V3AuthCommands {
         streams.out().println("Authentication Disabled");
     }
 
-    private boolean isRefused(Function<AuthGrpc.AuthBlockingStub, ?> call, String message)
-            throws GrpcCallException {
+    private boolean isRefused(Function<AuthGrpc.AuthBlockingStub, ?> call, String message) throws GrpcCallException {
         try {
             context.write(call);
             return false;

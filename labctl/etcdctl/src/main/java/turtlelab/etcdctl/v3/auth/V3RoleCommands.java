@@ -20,13 +20,16 @@ import turtlelab.etcdctl.v3.CtlKeyRange;
 /** {@code etcdctl role}. */
 record V3RoleCommands(AuthCommandContext context) {
     void add() throws GrpcCallException {
-        var request = AuthRoleAddRequest.newBuilder().setName(context.name("role", "add")).build();
+        var request = AuthRoleAddRequest.newBuilder()
+                .setName(context.name("role", "add"))
+                .build();
         context.change(it -> it.roleAdd(request), "Role " + request.getName() + " created");
     }
 
     void delete() throws GrpcCallException {
-        var request =
-                AuthRoleDeleteRequest.newBuilder().setRole(context.name("role", "delete")).build();
+        var request = AuthRoleDeleteRequest.newBuilder()
+                .setRole(context.name("role", "delete"))
+                .build();
         context.change(it -> it.roleDelete(request), "Role " + request.getRole() + " deleted");
     }
 
@@ -35,9 +38,8 @@ record V3RoleCommands(AuthCommandContext context) {
     }
 
     void show(String name) throws GrpcCallException {
-        var role =
-                context.read(
-                        it -> it.roleGet(AuthRoleGetRequest.newBuilder().setRole(name).build()));
+        var role = context.read(
+                it -> it.roleGet(AuthRoleGetRequest.newBuilder().setRole(name).build()));
         var lines = new ArrayList<>(List.of("Role " + name, "KV Read:"));
         lines.addAll(allBut(Permission.Type.WRITE, role));
         lines.add("KV Write:");
@@ -49,13 +51,11 @@ record V3RoleCommands(AuthCommandContext context) {
         return role.getPermList().stream()
                 .filter(it -> it.getPermType() != other)
                 .map(it -> new CtlKeyRange(it.getKey(), it.getRangeEnd()))
-                .map(
-                        it ->
-                                "\t"
-                                        + shown(it)
-                                        + (it.equals(CtlKeyRange.prefix(it.from()))
-                                                ? " (prefix " + it.from().toStringUtf8() + ")"
-                                                : ""))
+                .map(it -> "\t"
+                        + shown(it)
+                        + (it.equals(CtlKeyRange.prefix(it.from()))
+                                ? " (prefix " + it.from().toStringUtf8() + ")"
+                                : ""))
                 .toList();
     }
 
@@ -75,12 +75,10 @@ record V3RoleCommands(AuthCommandContext context) {
     }
 
     void grantPermission() throws GrpcCallException {
-        var args =
-                context.args(
-                        3,
-                        Integer.MAX_VALUE,
-                        "role grant command requires role name, permission type, and key [endkey]"
-                                + " as its argument");
+        var args = context.args(
+                3,
+                Integer.MAX_VALUE,
+                "role grant command requires role name, permission type, and key [endkey]" + " as its argument");
         var type = args.get(1).toUpperCase(Locale.ROOT);
         if (!type.matches("READ|WRITE|READWRITE")) {
             throw CtlErrors.badArguments("invalid permission type: " + args.get(1));
@@ -91,43 +89,35 @@ record V3RoleCommands(AuthCommandContext context) {
                 .setPermType(Permission.Type.valueOf(type))
                 .setKey(range.from())
                 .setRangeEnd(range.end());
-        context.change(
-                it -> it.roleGrantPermission(request.build()),
-                "Role " + args.getFirst() + " updated");
+        context.change(it -> it.roleGrantPermission(request.build()), "Role " + args.getFirst() + " updated");
     }
 
     void revokePermission() throws GrpcCallException {
-        var args =
-                context.args(
-                        2,
-                        Integer.MAX_VALUE,
-                        "role revoke-permission command requires role name and key [endkey]"
-                                + " as its argument");
+        var args = context.args(
+                2,
+                Integer.MAX_VALUE,
+                "role revoke-permission command requires role name and key [endkey]" + " as its argument");
         var range = range(args.subList(1, args.size()));
-        var request =
-                AuthRoleRevokePermissionRequest.newBuilder()
-                        .setRole(args.getFirst())
-                        .setKey(range.from())
-                        .setRangeEnd(range.end())
-                        .build();
+        var request = AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole(args.getFirst())
+                .setKey(range.from())
+                .setRangeEnd(range.end())
+                .build();
         var typed = shown(new CtlKeyRange(ByteString.copyFromUtf8(args.get(1)), range.end()));
         context.change(
                 it -> it.roleRevokePermission(request),
                 "Permission of %s %s is revoked from role %s"
-                        .formatted(
-                                range.end().isEmpty() ? "key" : "range", typed, args.getFirst()));
+                        .formatted(range.end().isEmpty() ? "key" : "range", typed, args.getFirst()));
     }
 
     private CtlKeyRange range(List<String> keys) {
         var ways = Stream.of("prefix", "from-key").filter(context.flags()::isOn).toList();
         var key = ByteString.copyFromUtf8(keys.getFirst());
         if (ways.isEmpty()) {
-            return new CtlKeyRange(
-                    key, ByteString.copyFromUtf8(keys.size() > 1 ? keys.get(1) : ""));
+            return new CtlKeyRange(key, ByteString.copyFromUtf8(keys.size() > 1 ? keys.get(1) : ""));
         }
         if (keys.size() > 1) {
-            throw CtlErrors.badArguments(
-                    "unexpected endkey argument with --" + ways.getFirst() + " flag");
+            throw CtlErrors.badArguments("unexpected endkey argument with --" + ways.getFirst() + " flag");
         }
         if (ways.size() > 1) {
             throw CtlErrors.badArguments("--from-key and --prefix flags are mutually exclusive");

@@ -36,13 +36,16 @@ record V3UserCommands(AuthCommandContext context, StdStreams streams) {
     }
 
     void delete() throws GrpcCallException {
-        var request =
-                AuthUserDeleteRequest.newBuilder().setName(context.name("user", "delete")).build();
+        var request = AuthUserDeleteRequest.newBuilder()
+                .setName(context.name("user", "delete"))
+                .build();
         context.change(it -> it.userDelete(request), "User " + request.getName() + " deleted");
     }
 
     void get() throws GrpcCallException {
-        var request = AuthUserGetRequest.newBuilder().setName(context.name("user", "get")).build();
+        var request = AuthUserGetRequest.newBuilder()
+                .setName(context.name("user", "get"))
+                .build();
         var user = context.read(it -> it.userGet(request));
         var title = "User: " + request.getName();
         if (context.flags().isOn("detail")) {
@@ -71,39 +74,29 @@ record V3UserCommands(AuthCommandContext context, StdStreams streams) {
 
     void setPassword() throws GrpcCallException {
         var name = context.name("user", "passwd");
-        var request =
-                AuthUserChangePasswordRequest.newBuilder()
-                        .setName(name)
-                        .setPassword(password(name))
-                        .build();
+        var request = AuthUserChangePasswordRequest.newBuilder()
+                .setName(name)
+                .setPassword(password(name))
+                .build();
         context.change(it -> it.userChangePassword(request), "Password updated");
     }
 
     void grantRole() throws GrpcCallException {
-        var args =
-                context.args(
-                        2,
-                        2,
-                        "user grant command requires user name and role name as its argument");
-        var request =
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser(args.get(0))
-                        .setRole(args.get(1))
-                        .build();
+        var args = context.args(2, 2, "user grant command requires user name and role name as its argument");
+        var request = AuthUserGrantRoleRequest.newBuilder()
+                .setUser(args.get(0))
+                .setRole(args.get(1))
+                .build();
         context.change(
-                it -> it.userGrantRole(request),
-                "Role %s is granted to user %s".formatted(args.get(1), args.get(0)));
+                it -> it.userGrantRole(request), "Role %s is granted to user %s".formatted(args.get(1), args.get(0)));
     }
 
     void revokeRole() throws GrpcCallException {
-        var args =
-                context.args(
-                        2, 2, "user revoke-role requires user name and role name as its argument");
-        var request =
-                AuthUserRevokeRoleRequest.newBuilder()
-                        .setName(args.get(0))
-                        .setRole(args.get(1))
-                        .build();
+        var args = context.args(2, 2, "user revoke-role requires user name and role name as its argument");
+        var request = AuthUserRevokeRoleRequest.newBuilder()
+                .setName(args.get(0))
+                .setRole(args.get(1))
+                .build();
         context.change(
                 it -> it.userRevokeRole(request),
                 "Role %s is revoked from user %s".formatted(args.get(1), args.get(0)));
@@ -118,8 +111,7 @@ record V3UserCommands(AuthCommandContext context, StdStreams streams) {
         if (first.isEmpty()) {
             throw CtlErrors.badArguments("empty password");
         }
-        if (!first.equals(
-                prompt.secret("Type password of " + name + " again for confirmation: "))) {
+        if (!first.equals(prompt.secret("Type password of " + name + " again for confirmation: "))) {
             throw CtlErrors.badArguments("given passwords are different");
         }
         return first;

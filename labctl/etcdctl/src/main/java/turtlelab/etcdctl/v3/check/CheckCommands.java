@@ -52,65 +52,50 @@ public final class CheckCommands {
         var prefix = flags.text("prefix", "/etcdctl-check-perf/");
         refuseKeys(prefix);
         streams.err()
-                .println(
-                        "%d clients write, %d times a second altogether, for %d s"
-                                .formatted(
-                                        load.clients(), load.limit(), load.length().toSeconds()));
-        GracefulExit.run(
-                streams.err(),
-                () -> {
-                    long start = time.nanos();
-                    var sizes = new PerfLoadGenerator.Sizes(prefix, 256, 1024);
-                    var stats = write(flags, load, sizes, () -> 0).stats();
-                    new PerfReport(streams.out())
-                            .print(stats, load, Duration.ofNanos(time.nanos() - start));
-                });
+                .println("%d clients write, %d times a second altogether, for %d s"
+                        .formatted(load.clients(), load.limit(), load.length().toSeconds()));
+        GracefulExit.run(streams.err(), () -> {
+            long start = time.nanos();
+            var sizes = new PerfLoadGenerator.Sizes(prefix, 256, 1024);
+            var stats = write(flags, load, sizes, () -> 0).stats();
+            new PerfReport(streams.out()).print(stats, load, Duration.ofNanos(time.nanos() - start));
+        });
     }
 
     /** Measures the first endpoint's memory use for a number of keys. */
-    public void datascale(ParsedFlags flags, String endpoint)
-            throws GrpcCallException, InterruptedException {
+    public void datascale(ParsedFlags flags, String endpoint) throws GrpcCallException, InterruptedException {
         datascale(flags, endpoint, PerfLoad.ofScale(flags.text("load", "s")));
     }
 
-    void datascale(ParsedFlags flags, String endpoint, PerfLoad load)
-            throws GrpcCallException, InterruptedException {
-        var sizes =
-                new PerfLoadGenerator.Sizes(
-                        flags.text("prefix", "/etcdctl-check-datascale/"), 512, 512);
+    void datascale(ParsedFlags flags, String endpoint, PerfLoad load) throws GrpcCallException, InterruptedException {
+        var sizes = new PerfLoadGenerator.Sizes(flags.text("prefix", "/etcdctl-check-datascale/"), 512, 512);
         refuseKeys(sizes.prefix());
         double before = memory.of(endpoint, "before");
         streams.out()
-                .println(
-                        ("Start data scale check for work load [%d key-value pairs,"
-                                        + " %d bytes per key-value, %d concurrent clients].")
-                                .formatted(
-                                        load.limit(), sizes.key() + sizes.value(), load.clients()));
-        GracefulExit.run(
-                streams.err(),
-                () -> {
-                    var written = write(flags, load, sizes, () -> memory.of(endpoint, "after"));
-                    new PerfReport(streams.out()).printErrors(written.stats());
-                    if (!written.stats().errors().isEmpty()) {
-                        throw new CtlException(CtlErrors.FAILED, "");
-                    }
-                    streams.out()
-                            .println(
-                                    String.format(
-                                            Locale.ROOT,
-                                            "PASS: Approximate system memory used : %.2f MB.",
-                                            (written.memory() - before) / MEGABYTE));
-                });
+                .println(("Start data scale check for work load [%d key-value pairs,"
+                                + " %d bytes per key-value, %d concurrent clients].")
+                        .formatted(load.limit(), sizes.key() + sizes.value(), load.clients()));
+        GracefulExit.run(streams.err(), () -> {
+            var written = write(flags, load, sizes, () -> memory.of(endpoint, "after"));
+            new PerfReport(streams.out()).printErrors(written.stats());
+            if (!written.stats().errors().isEmpty()) {
+                throw new CtlException(CtlErrors.FAILED, "");
+            }
+            streams.out()
+                    .println(String.format(
+                            Locale.ROOT,
+                            "PASS: Approximate system memory used : %.2f MB.",
+                            (written.memory() - before) / MEGABYTE));
+        });
     }
 
     private void refuseKeys(String prefix) throws GrpcCallException {
         var range = CtlKeyRange.prefix(ByteString.copyFromUtf8(prefix));
-        var request =
-                RangeRequest.newBuilder()
-                        .setKey(range.from())
-                        .setRangeEnd(range.end())
-                        .setLimit(1)
-                        .build();
+        var request = RangeRequest.newBuilder()
+                .setKey(range.from())
+                .setRangeEnd(range.end())
+                .setLimit(1)
+                .build();
         try (var cluster = clusterFactory.withTimeout()) {
             var found = cluster.read(channel -> KVGrpc.newBlockingStub(channel).range(request));
             if (found.getKvsCount() > 0) {
@@ -125,11 +110,7 @@ public final class CheckCommands {
     /** The write statistics, and the memory use after the last write. */
     private record Written(PerfStats stats, double memory) {}
 
-    private Written write(
-            ParsedFlags flags,
-            PerfLoad load,
-            PerfLoadGenerator.Sizes sizes,
-            DoubleSupplier memoryThen)
+    private Written write(ParsedFlags flags, PerfLoad load, PerfLoadGenerator.Sizes sizes, DoubleSupplier memoryThen)
             throws GrpcCallException, InterruptedException {
         var random = RandomGenerator.getDefault();
         try {
@@ -146,19 +127,15 @@ public final class CheckCommands {
         var range = CtlKeyRange.prefix(ByteString.copyFromUtf8(prefix));
         var delete = DeleteRangeRequest.newBuilder().setKey(range.from()).setRangeEnd(range.end());
         try (var cluster = clusterFactory.withoutTimeout()) {
-            long revision =
-                    cluster.write(
-                                    channel ->
-                                            KVGrpc.newBlockingStub(channel)
-                                                    .deleteRange(delete.build()))
-                            .getHeader()
-                            .getRevision();
+            long revision = cluster.write(
+                            channel -> KVGrpc.newBlockingStub(channel).deleteRange(delete.build()))
+                    .getHeader()
+                    .getRevision();
             if (flags.isOn("auto-compact")) {
                 streams.out().println("Compacting with revision " + revision);
                 var compaction =
                         CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
-                cluster.write(
-                        channel -> KVGrpc.newBlockingStub(channel).compact(compaction.build()));
+                cluster.write(channel -> KVGrpc.newBlockingStub(channel).compact(compaction.build()));
                 streams.out().println("Compacted with revision " + revision);
             }
             for (var endpoint : cluster.endpoints()) {
@@ -166,9 +143,8 @@ public final class CheckCommands {
                 streams.out().println("Defragmenting " + GoText.quoted(endpoint));
                 cluster.callEndpoint(
                         endpoint,
-                        channel ->
-                                MaintenanceGrpc.newBlockingStub(channel)
-                                        .defragment(DefragmentRequest.getDefaultInstance()));
+                        channel -> MaintenanceGrpc.newBlockingStub(channel)
+                                .defragment(DefragmentRequest.getDefaultInstance()));
                 streams.out().println("Defragmented " + GoText.quoted(endpoint));
             }
         }

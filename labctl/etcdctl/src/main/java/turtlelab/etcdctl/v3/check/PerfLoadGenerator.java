@@ -15,8 +15,7 @@ import turtlelab.etcdctl.client.GrpcClusterFactory;
 import turtlelab.etcdctl.v3.CtlErrors;
 
 /** A generator of concurrent writes, with a thread and a connection per client. */
-record PerfLoadGenerator(
-        GrpcClusterFactory clusterFactory, Clock time, RandomGenerator random, Sizes sizes) {
+record PerfLoadGenerator(GrpcClusterFactory clusterFactory, Clock time, RandomGenerator random, Sizes sizes) {
 
     private static final double NANOS = 1e9;
 
@@ -49,8 +48,7 @@ record PerfLoadGenerator(
         return stats;
     }
 
-    private void pace(PerfLoad load, BlockingQueue<Optional<PutRequest>> requests)
-            throws InterruptedException {
+    private void pace(PerfLoad load, BlockingQueue<Optional<PutRequest>> requests) throws InterruptedException {
         long end = time.nanos() + load.length().toNanos();
         long step = (long) (NANOS / load.limit());
         for (long due = time.nanos(); due - end < 0; due = Math.max(due + step, time.nanos())) {

@@ -22,14 +22,11 @@ record PerfReport(PrintStream out) {
         boolean isPrompt = stats.slowest() <= MAX_LATENCY;
         boolean isEven = stats.deviation() <= MAX_STDDEV;
         printErrors(stats);
-        out.println(
-                (isQuick ? "PASS: Throughput is" : "FAIL: Throughput too low:")
-                        + " %d writes/s".formatted((int) rate + 1));
-        out.println(
-                (isPrompt ? "PASS: Slowest request took " : "Slowest request took too long: ")
-                        + seconds(stats.slowest()));
-        out.println(
-                (isEven ? "PASS: Stddev is " : "Stddev too high: ") + seconds(stats.deviation()));
+        out.println((isQuick ? "PASS: Throughput is" : "FAIL: Throughput too low:")
+                + " %d writes/s".formatted((int) rate + 1));
+        out.println((isPrompt ? "PASS: Slowest request took " : "Slowest request took too long: ")
+                + seconds(stats.slowest()));
+        out.println((isEven ? "PASS: Stddev is " : "Stddev too high: ") + seconds(stats.deviation()));
         if (!isQuick || !isPrompt || !isEven || !stats.errors().isEmpty()) {
             out.println("FAIL");
             throw new CtlException(CtlErrors.FAILED, "");
@@ -40,8 +37,7 @@ record PerfReport(PrintStream out) {
     void printErrors(PerfStats stats) {
         if (stats.errors().isEmpty()) return;
         out.println("FAIL: too many errors");
-        stats.errors()
-                .forEach((error, count) -> out.println("FAIL: ERROR(" + error + ") -> " + count));
+        stats.errors().forEach((error, count) -> out.println("FAIL: ERROR(" + error + ") -> " + count));
     }
 
     private static String seconds(double seconds) {

@@ -30,9 +30,7 @@ record ResidentMemory(PrintStream out, ClientCredentials credentials) {
         } catch (NoReplyException e) {
             out.println("fetch error: " + e.text());
         }
-        out.println(
-                "FAIL: Could not read process_resident_memory_bytes %s the put operations."
-                        .formatted(when));
+        out.println("FAIL: Could not read process_resident_memory_bytes %s the put operations.".formatted(when));
         throw new CtlException(CtlErrors.FAILED, "");
     }
 }

@@ -37,7 +37,8 @@ record CtlLeaseClient(GrpcCluster cluster) {
     }
 
     LeaseTimeToLiveResponse timeToLive(long id, boolean keys) throws GrpcCallException {
-        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
+        var request =
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
         return cluster.read(channel -> LeaseGrpc.newBlockingStub(channel).leaseTimeToLive(request));
     }
 
@@ -48,9 +49,8 @@ record CtlLeaseClient(GrpcCluster cluster) {
     }
 
     private static LeaseKeepAliveResponse first(Channel channel, LeaseKeepAliveRequest request) {
-        var responses =
-                ClientCalls.blockingServerStreamingCall(
-                        channel, LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT, request);
+        var responses = ClientCalls.blockingServerStreamingCall(
+                channel, LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT, request);
         if (!responses.hasNext()) {
             throw Status.UNAVAILABLE.withDescription("the stream ended").asRuntimeException();
         }

@@ -26,11 +26,9 @@ final class CtlSession implements AutoCloseable {
     }
 
     /** Opens a session; {@code opener} creates a client for each thread that needs one. */
-    static CtlSession open(Supplier<GrpcCluster> opener, Clock time, long ttlSeconds)
-            throws GrpcCallException {
+    static CtlSession open(Supplier<GrpcCluster> opener, Clock time, long ttlSeconds) throws GrpcCallException {
         // Safe to retry: a lease whose response was lost simply expires.
-        var grant =
-                SessionCalls.acrossElection(opener, it -> new CtlLeaseClient(it).grant(ttlSeconds));
+        var grant = SessionCalls.acrossElection(opener, it -> new CtlLeaseClient(it).grant(ttlSeconds));
         return new CtlSession(opener, time, grant.getID(), Duration.ofSeconds(grant.getTTL()));
     }
 

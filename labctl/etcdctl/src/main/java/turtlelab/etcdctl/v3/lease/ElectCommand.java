@@ -31,12 +31,10 @@ public final class ElectCommand {
         this.time = time;
     }
 
-    public void run(ParsedFlags flags, PrintStream err)
-            throws GrpcCallException, InterruptedException {
+    public void run(ParsedFlags flags, PrintStream err) throws GrpcCallException, InterruptedException {
         var args = flags.args();
         if (args.isEmpty() || args.size() > 2) {
-            throw CtlErrors.badArguments(
-                    "elect takes one election name argument and an optional proposal argument");
+            throw CtlErrors.badArguments("elect takes one election name argument and an optional proposal argument");
         }
         boolean listens = flags.isOn("listen");
         if (listens && args.size() > 1) {
@@ -46,19 +44,16 @@ public final class ElectCommand {
             throw CtlErrors.badArguments("no proposal argument but -l not set");
         }
         var name = ByteString.copyFromUtf8(args.getFirst());
-        GracefulExit.run(
-                err,
-                () -> {
-                    if (listens) {
-                        observe(name);
-                    } else {
-                        campaign(name, ByteString.copyFromUtf8(args.get(1)));
-                    }
-                });
+        GracefulExit.run(err, () -> {
+            if (listens) {
+                observe(name);
+            } else {
+                campaign(name, ByteString.copyFromUtf8(args.get(1)));
+            }
+        });
     }
 
-    private void campaign(ByteString name, ByteString proposal)
-            throws GrpcCallException, InterruptedException {
+    private void campaign(ByteString name, ByteString proposal) throws GrpcCallException, InterruptedException {
         for (boolean isDone = false; !isDone; ) {
             try (var session = CtlSession.open(clusterFactory::withTimeout, time, TTL_SECONDS)) {
                 isDone = campaignAndHold(session, name, proposal);
@@ -67,18 +62,14 @@ public final class ElectCommand {
     }
 
     /** Returns false if it must be retried with a new session. */
-    private boolean campaignAndHold(CtlSession session, ByteString name, ByteString proposal)
-            throws GrpcCallException {
-        var request =
-                CampaignRequest.newBuilder()
-                        .setName(name)
-                        .setLease(session.lease())
-                        .setValue(proposal)
-                        .build();
-        var won =
-                SessionCalls.call(
-                        clusterFactory,
-                        channel -> ElectionGrpc.newBlockingStub(channel).campaign(request));
+    private boolean campaignAndHold(CtlSession session, ByteString name, ByteString proposal) throws GrpcCallException {
+        var request = CampaignRequest.newBuilder()
+                .setName(name)
+                .setLease(session.lease())
+                .setValue(proposal)
+                .build();
+        var won = SessionCalls.call(
+                clusterFactory, channel -> ElectionGrpc.newBlockingStub(channel).campaign(request));
         if (won.isEmpty()) {
             return false;
         }

@@ -21,8 +21,7 @@ record KeepAliveLoop(CtlLeaseClient calls, Clock time) {
      * @param timeout the timeout for the first response
      * @param listener receives every successful renewal
      */
-    void run(long id, Duration timeout, Consumer<LeaseKeepAliveResponse> listener)
-            throws InterruptedException {
+    void run(long id, Duration timeout, Consumer<LeaseKeepAliveResponse> listener) throws InterruptedException {
         long end = time.nanos() + timeout.toNanos();
         while (time.nanos() - end < 0) {
             long sentAt = time.nanos();

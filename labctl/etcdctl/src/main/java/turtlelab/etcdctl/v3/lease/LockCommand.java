@@ -34,36 +34,30 @@ public final class LockCommand {
         this.time = time;
     }
 
-    public void run(ParsedFlags flags, Display display)
-            throws GrpcCallException, InterruptedException {
+    public void run(ParsedFlags flags, Display display) throws GrpcCallException, InterruptedException {
         var args = flags.args();
         if (args.isEmpty()) {
-            throw CtlErrors.badArguments(
-                    "lock takes a lock name argument and an optional command to execute");
+            throw CtlErrors.badArguments("lock takes a lock name argument and an optional command to execute");
         }
         var name = ByteString.copyFromUtf8(args.getFirst());
         var command = args.subList(1, args.size());
         long ttl = flags.number("ttl", TTL_SECONDS);
-        GracefulExit.run(
-                streams.err(),
-                () -> {
-                    for (boolean isDone = false; !isDone; ) {
-                        try (var session =
-                                CtlSession.open(clusterFactory::withTimeout, time, ttl)) {
-                            isDone = lockAndHold(session, name, command, display);
-                        }
-                    }
-                });
+        GracefulExit.run(streams.err(), () -> {
+            for (boolean isDone = false; !isDone; ) {
+                try (var session = CtlSession.open(clusterFactory::withTimeout, time, ttl)) {
+                    isDone = lockAndHold(session, name, command, display);
+                }
+            }
+        });
     }
 
     /** Returns false if it must be retried with a new session. */
-    private boolean lockAndHold(
-            CtlSession session, ByteString name, List<String> command, Display display)
+    private boolean lockAndHold(CtlSession session, ByteString name, List<String> command, Display display)
             throws GrpcCallException, InterruptedException {
-        var request = LockRequest.newBuilder().setName(name).setLease(session.lease()).build();
-        var lock =
-                SessionCalls.call(
-                        clusterFactory, channel -> LockGrpc.newBlockingStub(channel).lock(request));
+        var request =
+                LockRequest.newBuilder().setName(name).setLease(session.lease()).build();
+        var lock = SessionCalls.call(
+                clusterFactory, channel -> LockGrpc.newBlockingStub(channel).lock(request));
         if (lock.isEmpty()) {
             return false;
         }
@@ -85,7 +79,8 @@ public final class LockCommand {
         var environment = Map.of("ETCD_LOCK_KEY", key, "ETCD_LOCK_REV", String.valueOf(revision));
         var failure = new ChildCommand(command, environment).run(streams);
         if (failure.isPresent()) {
-            throw new CtlException(failure.get().exitCode(), "Error: " + failure.get().message());
+            throw new CtlException(
+                    failure.get().exitCode(), "Error: " + failure.get().message());
         }
     }
 }

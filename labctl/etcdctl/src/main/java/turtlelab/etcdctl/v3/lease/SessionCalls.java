@@ -28,8 +28,7 @@ final class SessionCalls {
     }
 
     /** Retries a call that fails during a leader election. */
-    static <T> T acrossElection(Supplier<GrpcCluster> opener, Retryable<T> call)
-            throws GrpcCallException {
+    static <T> T acrossElection(Supplier<GrpcCluster> opener, Retryable<T> call) throws GrpcCallException {
         for (int tried = 1; ; tried++) {
             try (var cluster = opener.get()) {
                 return call.make(cluster);
@@ -55,8 +54,7 @@ final class SessionCalls {
      *
      * @throws CtlException if this thread is interrupted
      */
-    static <T> Optional<T> call(GrpcClusterFactory clusterFactory, Function<Channel, T> call)
-            throws GrpcCallException {
+    static <T> Optional<T> call(GrpcClusterFactory clusterFactory, Function<Channel, T> call) throws GrpcCallException {
         try (var cluster = clusterFactory.withoutTimeout()) {
             return Optional.of(cluster.write(call));
         } catch (GrpcCallException e) {
@@ -71,8 +69,7 @@ final class SessionCalls {
     }
 
     /** Reads one key. */
-    static RangeResponse get(GrpcClusterFactory clusterFactory, ByteString key)
-            throws GrpcCallException {
+    static RangeResponse get(GrpcClusterFactory clusterFactory, ByteString key) throws GrpcCallException {
         var request = RangeRequest.newBuilder().setKey(key).build();
         return acrossElection(
                 clusterFactory::withTimeout,

@@ -124,17 +124,14 @@ public final class V3LeaseCommands {
         try {
             return HexId.signed(flags.args().getFirst());
         } catch (GoFlagException e) {
-            throw CtlErrors.badArguments(
-                    "bad lease ID arg (%s), expecting ID in Hex".formatted(e.getMessage()));
+            throw CtlErrors.badArguments("bad lease ID arg (%s), expecting ID in Hex".formatted(e.getMessage()));
         }
     }
 
     private CtlException failed(String what, GrpcCallException failure) {
         return new CtlException(
                 CtlErrors.FAILED,
-                "Error: %s (%s)%s"
-                        .formatted(
-                                what, CtlErrors.text(failure), CtlErrors.cause(failure, cluster)));
+                "Error: %s (%s)%s".formatted(what, CtlErrors.text(failure), CtlErrors.cause(failure, cluster)));
     }
 
     private CtlException unreachable(GrpcCallException failure) {

@@ -39,11 +39,10 @@ public final class MaintenanceCommands {
             throw CtlErrors.badArguments("compaction command needs 1 argument");
         }
         var arg = flags.args().getFirst();
-        var request =
-                CompactionRequest.newBuilder()
-                        .setRevision(revision(arg))
-                        .setPhysical(flags.isOn("physical"))
-                        .build();
+        var request = CompactionRequest.newBuilder()
+                .setRevision(revision(arg))
+                .setPhysical(flags.isOn("physical"))
+                .build();
         cluster.write(channel -> KVGrpc.newBlockingStub(channel).compact(request));
         streams.out().println("compacted revision " + request.getRevision());
     }
@@ -53,8 +52,7 @@ public final class MaintenanceCommands {
             return Long.parseLong(arg);
         } catch (NumberFormatException _) {
             throw new CtlException(
-                    CtlErrors.FAILED,
-                    "Error: strconv.ParseInt: parsing \"" + arg + "\": invalid syntax");
+                    CtlErrors.FAILED, "Error: strconv.ParseInt: parsing \"" + arg + "\": invalid syntax");
         }
     }
 
@@ -63,20 +61,15 @@ public final class MaintenanceCommands {
         boolean cancels = action == DowngradeAction.CANCEL;
         if (flags.args().size() != (cancels ? 0 : 1)) {
             throw CtlErrors.badArguments(
-                    "downgrade %s takes %s"
-                            .formatted(verb, cancels ? "no argument" : "the target version"));
+                    "downgrade %s takes %s".formatted(verb, cancels ? "no argument" : "the target version"));
         }
-        var request =
-                DowngradeRequest.newBuilder()
-                        .setAction(action)
-                        .setVersion(String.join("", flags.args()))
-                        .build();
+        var request = DowngradeRequest.newBuilder()
+                .setAction(action)
+                .setVersion(String.join("", flags.args()))
+                .build();
         var response = cluster.write(it -> MaintenanceGrpc.newBlockingStub(it).downgrade(request));
         display.message(
-                response,
-                List.of(
-                        "Downgrade %s success, cluster version %s"
-                                .formatted(verb, response.getVersion())));
+                response, List.of("Downgrade %s success, cluster version %s".formatted(verb, response.getVersion())));
     }
 
     public void listAlarms(ParsedFlags flags) throws GrpcCallException {
@@ -102,12 +95,11 @@ public final class MaintenanceCommands {
     }
 
     private AlarmResponse disarm(AlarmMember alarm) throws GrpcCallException {
-        return send(
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setMemberID(alarm.getMemberID())
-                        .setAlarmValue(alarm.getAlarmValue())
-                        .build());
+        return send(AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(alarm.getMemberID())
+                .setAlarmValue(alarm.getAlarmValue())
+                .build());
     }
 
     private AlarmResponse send(AlarmRequest request) throws GrpcCallException {
@@ -121,19 +113,14 @@ public final class MaintenanceCommands {
             try {
                 cluster.callEndpoint(
                         endpoint,
-                        channel ->
-                                MaintenanceGrpc.newBlockingStub(channel)
-                                        .defragment(DefragmentRequest.getDefaultInstance()));
+                        channel -> MaintenanceGrpc.newBlockingStub(channel)
+                                .defragment(DefragmentRequest.getDefaultInstance()));
                 streams.out().println("Finished defragmenting etcd member[" + endpoint + "]");
             } catch (GrpcCallException e) {
                 failed = true;
                 streams.err()
-                        .println(
-                                "Failed to defragment etcd member[%s] (%s)%s"
-                                        .formatted(
-                                                endpoint,
-                                                CtlErrors.text(e),
-                                                CtlErrors.cause(e, cluster)));
+                        .println("Failed to defragment etcd member[%s] (%s)%s"
+                                .formatted(endpoint, CtlErrors.text(e), CtlErrors.cause(e, cluster)));
             }
         }
         if (failed) {
@@ -143,25 +130,23 @@ public final class MaintenanceCommands {
 
     /** Calls each endpoint individually. */
     public void hashes(ParsedFlags flags, List<String> endpoints) {
-        var request = HashKVRequest.newBuilder().setRevision(flags.number("rev", 0)).build();
+        var request =
+                HashKVRequest.newBuilder().setRevision(flags.number("rev", 0)).build();
         var found = new ArrayList<EndpointHash>();
         var error = "";
         for (var endpoint : endpoints) {
             try {
-                found.add(
-                        new EndpointHash(
+                found.add(new EndpointHash(
+                        endpoint,
+                        cluster.callEndpoint(
                                 endpoint,
-                                cluster.callEndpoint(
-                                        endpoint,
-                                        channel ->
-                                                MaintenanceGrpc.newBlockingStub(channel)
-                                                        .hashKV(request))));
+                                channel ->
+                                        MaintenanceGrpc.newBlockingStub(channel).hashKV(request))));
             } catch (GrpcCallException e) {
                 error = CtlErrors.text(e);
                 streams.err()
-                        .println(
-                                "Failed to get the hash of endpoint %s (%s)%s"
-                                        .formatted(endpoint, error, CtlErrors.cause(e, cluster)));
+                        .println("Failed to get the hash of endpoint %s (%s)%s"
+                                .formatted(endpoint, error, CtlErrors.cause(e, cluster)));
             }
         }
         display.hashes(found);

@@ -62,16 +62,13 @@ public final class SnapshotCommands {
             throw CtlErrors.badArguments("snapshot status requires exactly one argument");
         }
         var output = turtled(List.of("status", flags.args().getFirst()));
-        var result =
-                LightJson.parse(output.out())
-                        .orElseThrow(
-                                () -> new CtlException(CtlErrors.FAILED, "Error: " + output.out()));
-        display.snapshot(
-                new SnapshotStatus(
-                        result.at("hash").number(),
-                        result.at("revision").number(),
-                        result.at("totalKey").number(),
-                        result.at("totalSize").number()));
+        var result = LightJson.parse(output.out())
+                .orElseThrow(() -> new CtlException(CtlErrors.FAILED, "Error: " + output.out()));
+        display.snapshot(new SnapshotStatus(
+                result.at("hash").number(),
+                result.at("revision").number(),
+                result.at("totalKey").number(),
+                result.at("totalSize").number()));
     }
 
     public void restore(ParsedFlags flags, List<FlagSpec> known) {

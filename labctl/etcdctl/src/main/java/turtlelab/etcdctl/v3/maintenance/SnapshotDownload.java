@@ -30,17 +30,13 @@ import turtlelab.etcdctl.client.GrpcCluster;
  */
 final class SnapshotDownload {
     private static final Set<StandardOpenOption> NEW =
-            Set.of(
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING);
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
 
     private SnapshotDownload() {}
 
     static void to(Path target, GrpcCluster cluster) throws GrpcCallException, IOException {
         var part = target.resolveSibling(target.getFileName() + ".part");
-        var ownerOnly =
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         var file = open(part, ownerOnly);
         try {
             try (file) {
@@ -59,34 +55,29 @@ final class SnapshotDownload {
         try {
             return FileChannel.open(part, NEW, mode);
         } catch (FileSystemException e) {
-            var why =
-                    switch (e) {
-                        case NoSuchFileException _ -> "no such file or directory";
-                        case AccessDeniedException _ -> "permission denied";
-                        default -> String.valueOf(e.getReason()).toLowerCase(Locale.ROOT);
-                    };
+            var why = switch (e) {
+                case NoSuchFileException _ -> "no such file or directory";
+                case AccessDeniedException _ -> "permission denied";
+                default -> String.valueOf(e.getReason()).toLowerCase(Locale.ROOT);
+            };
             throw new IOException("could not open %s (open %s: %s)".formatted(part, part, why), e);
         }
     }
 
-    private static void receive(FileChannel file, GrpcCluster cluster)
-            throws GrpcCallException, IOException {
+    private static void receive(FileChannel file, GrpcCluster cluster) throws GrpcCallException, IOException {
         var digest = sha256();
-        var last =
-                cluster.read(
-                        channel -> {
-                            var request = SnapshotRequest.getDefaultInstance();
-                            var stub = MaintenanceGrpc.newBlockingStub(channel);
-                            return write(stub.snapshot(request), file, digest);
-                        });
+        var last = cluster.read(channel -> {
+            var request = SnapshotRequest.getDefaultInstance();
+            var stub = MaintenanceGrpc.newBlockingStub(channel);
+            return write(stub.snapshot(request), file, digest);
+        });
         if (!MessageDigest.isEqual(last.toByteArray(), digest.digest())) {
             throw new IOException("the snapshot was corrupted in transit: checksum mismatch");
         }
     }
 
     /** Writes all chunks and returns the last, which is the checksum of the others. */
-    private static ByteString write(
-            Iterator<SnapshotResponse> chunks, FileChannel file, MessageDigest digest) {
+    private static ByteString write(Iterator<SnapshotResponse> chunks, FileChannel file, MessageDigest digest) {
         var last = ByteString.EMPTY;
         while (chunks.hasNext()) {
             digest.update(last.asReadOnlyByteBuffer());

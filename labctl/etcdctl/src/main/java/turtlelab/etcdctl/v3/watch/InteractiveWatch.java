@@ -61,8 +61,7 @@ final class InteractiveWatch {
                     case Input.Line(var text) -> handle(text);
                     case Input.Failed(var failure) -> throw failure;
                     case Input.EndOfInput() ->
-                            throw new CtlException(
-                                    BAD_INPUT, "Error: Error reading watch request line: EOF");
+                        throw new CtlException(BAD_INPUT, "Error: Error reading watch request line: EOF");
                 }
             }
         } finally {
@@ -72,8 +71,7 @@ final class InteractiveWatch {
 
     private void readLines() {
         var line = InputLines.read(streams.in());
-        while (enqueue(line.<Input>map(Input.Line::new).orElseGet(Input.EndOfInput::new))
-                && line.isPresent()) {
+        while (enqueue(line.<Input>map(Input.Line::new).orElseGet(Input.EndOfInput::new)) && line.isPresent()) {
             line = InputLines.read(streams.in());
         }
     }

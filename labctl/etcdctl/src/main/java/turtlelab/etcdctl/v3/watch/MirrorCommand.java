@@ -51,10 +51,7 @@ public final class MirrorCommand {
      * @param out periodically receives the number of copied changes
      */
     public MirrorCommand(
-            GrpcClusterFactory source,
-            Function<String, GrpcClusterFactory> opener,
-            PrintStream out,
-            Clock time) {
+            GrpcClusterFactory source, Function<String, GrpcClusterFactory> opener, PrintStream out, Clock time) {
         this.source = source;
         this.opener = opener;
         this.out = out;
@@ -132,8 +129,7 @@ public final class MirrorCommand {
     }
 
     /** Where keys go, and under which names. */
-    private record Copy(
-            ByteString prefix, ByteString destPrefix, GrpcCluster destination, long maxTxnOps) {
+    private record Copy(ByteString prefix, ByteString destPrefix, GrpcCluster destination, long maxTxnOps) {
 
         static Copy of(ParsedFlags flags, GrpcCluster destination) {
             var prefix = flags.text("prefix", "");
@@ -141,8 +137,7 @@ public final class MirrorCommand {
             boolean isCut = flags.isOn("no-dest-prefix");
             if (isCut && !destPrefix.isEmpty()) {
                 throw CtlErrors.badArguments(
-                        "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time,"
-                                + " choose one");
+                        "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time," + " choose one");
             }
             var kept = destPrefix.isEmpty() && !isCut ? prefix : destPrefix;
             return new Copy(

@@ -111,8 +111,7 @@ final class ResumingWatch {
         }
     }
 
-    private boolean decide(GrpcCallException failure)
-            throws GrpcCallException, InterruptedException {
+    private boolean decide(GrpcCallException failure) throws GrpcCallException, InterruptedException {
         wasConnected |= failure.wasSent();
         if (!wasConnected) {
             throw failure;
@@ -129,8 +128,7 @@ final class ResumingWatch {
     /** Whether a retry may succeed. */
     private boolean isRetryable(Status failure) {
         return switch (failure.getCode()) {
-            case UNAVAILABLE ->
-                    !NO_LEADER.equals(failure.getDescription()) || isLeaderSoonExpected();
+            case UNAVAILABLE -> !NO_LEADER.equals(failure.getDescription()) || isLeaderSoonExpected();
             case INTERNAL -> true;
             default -> false;
         };
@@ -145,11 +143,8 @@ final class ResumingWatch {
     }
 
     private boolean follow(Channel channel) {
-        var call =
-                ClientCalls.blockingBidiStreamingCall(
-                        ClientInterceptors.intercept(channel, needsLeader()),
-                        WatchGrpc.getWatchMethod(),
-                        CallOptions.DEFAULT);
+        var call = ClientCalls.blockingBidiStreamingCall(
+                ClientInterceptors.intercept(channel, needsLeader()), WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
         try {
             call.write(options.from(next));
             current = call;

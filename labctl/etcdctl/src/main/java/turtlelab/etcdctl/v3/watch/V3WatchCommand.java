@@ -22,8 +22,7 @@ public final class V3WatchCommand {
     private final StdStreams streams;
     private final Clock time;
 
-    public V3WatchCommand(
-            GrpcClusterFactory clusterFactory, Display display, StdStreams streams, Clock time) {
+    public V3WatchCommand(GrpcClusterFactory clusterFactory, Display display, StdStreams streams, Clock time) {
         this.clusterFactory = clusterFactory;
         this.display = display;
         this.streams = streams;

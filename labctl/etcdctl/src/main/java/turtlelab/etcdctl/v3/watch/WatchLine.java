@@ -46,8 +46,7 @@ record WatchLine(List<String> keys, ParsedFlags flags, List<String> command) {
             throw CtlErrors.badArguments(BAD_NUMBER + " (found conflicting environment key)");
         }
         keys.addAll(flags.args());
-        return new WatchLine(
-                List.copyOf(keys), flags, rest.isEmpty() ? rest : rest.subList(1, rest.size()));
+        return new WatchLine(List.copyOf(keys), flags, rest.isEmpty() ? rest : rest.subList(1, rest.size()));
     }
 
     /** The key and the end of the range that the environment names. */
@@ -69,11 +68,7 @@ record WatchLine(List<String> keys, ParsedFlags flags, List<String> command) {
      * @throws InvalidWatchException if they are invalid, which does not end an interactive session
      */
     WatchOptions options() throws InvalidWatchException {
-        return new WatchOptions(
-                range(),
-                flags.number("rev", 0),
-                flags.isOn("prev-kv"),
-                flags.isOn("progress-notify"));
+        return new WatchOptions(range(), flags.number("rev", 0), flags.isOn("prev-kv"), flags.isOn("progress-notify"));
     }
 
     private CtlKeyRange range() throws InvalidWatchException {
@@ -93,7 +88,6 @@ record WatchLine(List<String> keys, ParsedFlags flags, List<String> command) {
         var key = ByteString.copyFromUtf8(keys.getFirst());
         if (isPrefix) return CtlKeyRange.prefix(key);
         if (isFrom) return CtlKeyRange.from(key);
-        return new CtlKeyRange(
-                key, hasEnd ? ByteString.copyFromUtf8(keys.get(1)) : ByteString.EMPTY);
+        return new CtlKeyRange(key, hasEnd ? ByteString.copyFromUtf8(keys.get(1)) : ByteString.EMPTY);
     }
 }

@@ -20,13 +20,12 @@ record WatchOptions(CtlKeyRange range, long revision, boolean previous, boolean 
 
     /** The same watch from another revision on. */
     WatchRequest from(long start) {
-        var create =
-                WatchCreateRequest.newBuilder()
-                        .setKey(range.from())
-                        .setRangeEnd(range.end())
-                        .setStartRevision(start)
-                        .setPrevKv(previous)
-                        .setProgressNotify(progress);
+        var create = WatchCreateRequest.newBuilder()
+                .setKey(range.from())
+                .setRangeEnd(range.end())
+                .setStartRevision(start)
+                .setPrevKv(previous)
+                .setProgressNotify(progress);
         return WatchRequest.newBuilder().setCreateRequest(create).build();
     }
 }

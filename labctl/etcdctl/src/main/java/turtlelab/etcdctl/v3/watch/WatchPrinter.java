@@ -46,17 +46,17 @@ record WatchPrinter(Display display, StdStreams streams, Lock lock, List<String>
 
     private void run(Event event, long revision) {
         var pair = event.getKv();
-        var environment =
-                Map.of(
-                        "ETCD_WATCH_REVISION", String.valueOf(revision),
-                        "ETCD_WATCH_EVENT_TYPE", GoText.quoted(event.getType().name()),
-                        "ETCD_WATCH_KEY", GoText.quoted(pair.getKey().toByteArray()),
-                        "ETCD_WATCH_VALUE", GoText.quoted(pair.getValue().toByteArray()));
+        var environment = Map.of(
+                "ETCD_WATCH_REVISION", String.valueOf(revision),
+                "ETCD_WATCH_EVENT_TYPE", GoText.quoted(event.getType().name()),
+                "ETCD_WATCH_KEY", GoText.quoted(pair.getKey().toByteArray()),
+                "ETCD_WATCH_VALUE", GoText.quoted(pair.getValue().toByteArray()));
         var failure = new ChildCommand(command, environment).run(streams);
         if (failure.isPresent()) {
             throw new CtlException(
                     CtlErrors.FAILED,
-                    "command %s error (%s)".formatted(quotedCommand(), failure.get().message()));
+                    "command %s error (%s)"
+                            .formatted(quotedCommand(), failure.get().message()));
         }
     }
 

@@ -31,14 +31,12 @@ class MovedClusterTest {
     void open() throws IOException {
         member = HttpServer.create(new InetSocketAddress("127.9.2.8", 0), 0);
         url = "http://127.9.2.8:" + member.getAddress().getPort();
-        member.createContext(
-                "/",
-                exchange -> {
-                    var body = "{\"members\":[]}".getBytes(UTF_8);
-                    exchange.sendResponseHeaders(200, body.length);
-                    exchange.getResponseBody().write(body);
-                    exchange.close();
-                });
+        member.createContext("/", exchange -> {
+            var body = "{\"members\":[]}".getBytes(UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
         member.start();
     }
 
@@ -49,13 +47,10 @@ class MovedClusterTest {
 
     private V2ClusterClient cluster(List<String> known, List<String> resolved) {
         var httpTransport = new HttpTransport(Duration.ofSeconds(2), Optional.empty(), Tls.NONE);
-        var resolver =
-                new EndpointResolver(
-                        known,
-                        () -> {
-                            lookups.incrementAndGet();
-                            return resolved;
-                        });
+        var resolver = new EndpointResolver(known, () -> {
+            lookups.incrementAndGet();
+            return resolved;
+        });
         return new V2ClusterClient(httpTransport, resolver, Optional.empty(), _ -> {});
     }
 

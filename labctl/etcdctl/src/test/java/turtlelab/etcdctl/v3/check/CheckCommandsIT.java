@@ -28,7 +28,8 @@ class CheckCommandsIT {
     private static final String HOST = "127.9.3.1";
     private static final String URL = "http://" + HOST + ":2379";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -48,9 +49,7 @@ class CheckCommandsIT {
 
             @Override
             public GrpcCluster withoutTimeout() {
-                return new GrpcCluster(
-                        List.of(URL),
-                        GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20)));
+                return new GrpcCluster(List.of(URL), GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20)));
             }
         };
     }
@@ -66,13 +65,10 @@ class CheckCommandsIT {
     @NeedsEtcd
     void aClusterIsCheckedAndLeftClean() throws Exception {
         try (var etcd =
-                ServerProcess.startEtcd(
-                        folder, "one", HOST, "--initial-cluster=one=http://" + HOST + ":2380")) {
+                ServerProcess.startEtcd(folder, "one", HOST, "--initial-cluster=one=http://" + HOST + ":2380")) {
             etcd.awaitHealthy(URL);
             passed(cleaningUp(), new PerfLoad(10, 3, Duration.ofSeconds(1)));
-            assertThat(output.toString(UTF_8))
-                    .matches(
-                            """
+            assertThat(output.toString(UTF_8)).matches("""
                             Compacting with revision \\d+
                             Compacted with revision \\d+
                             Defragmenting "http://127.9.3.1:2379"
@@ -84,9 +80,7 @@ class CheckCommandsIT {
                             """);
             output.reset();
             commands().datascale(new ParsedFlags(), URL, new PerfLoad(200, 3, Duration.ZERO));
-            assertThat(output.toString(UTF_8))
-                    .matches(
-                            """
+            assertThat(output.toString(UTF_8)).matches("""
                             Start data scale check for work load \\[200 key-value pairs, \
                             1024 bytes per key-value, 3 concurrent clients\\]\\.
                             PASS: Approximate system memory used : -?\\d+\\.\\d\\d MB\\.

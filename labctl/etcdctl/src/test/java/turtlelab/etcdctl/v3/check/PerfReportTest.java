@@ -19,10 +19,7 @@ class PerfReportTest {
         var end = "passed\n";
         try {
             new PerfReport(new PrintStream(output, true, UTF_8))
-                    .print(
-                            perfStats,
-                            new PerfLoad(10, 1, Duration.ofSeconds(1)),
-                            Duration.ofSeconds(1));
+                    .print(perfStats, new PerfLoad(10, 1, Duration.ofSeconds(1)), Duration.ofSeconds(1));
         } catch (CtlException failure) {
             end = "failed\n";
         }
@@ -38,9 +35,7 @@ class PerfReportTest {
     @Test
     void goodThroughputAndLatencyPass() {
         writes(10, 500);
-        assertThat(verdict())
-                .isEqualTo(
-                        """
+        assertThat(verdict()).isEqualTo("""
                         PASS: Throughput is 11 writes/s
                         PASS: Slowest request took 0.500000s
                         PASS: Stddev is 0.000000s
@@ -52,9 +47,7 @@ class PerfReportTest {
     @Test
     void nineOfTenAreTooFew() {
         writes(9, 1);
-        assertThat(verdict())
-                .isEqualTo(
-                        """
+        assertThat(verdict()).isEqualTo("""
                         FAIL: Throughput too low: 10 writes/s
                         PASS: Slowest request took 0.001000s
                         PASS: Stddev is 0.000000s

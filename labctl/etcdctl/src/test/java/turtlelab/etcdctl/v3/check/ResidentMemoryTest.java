@@ -21,13 +21,11 @@ class ResidentMemoryTest {
 
     private double read(String page) throws IOException {
         var server = HttpServer.create(new InetSocketAddress("127.9.3.2", 0), 0);
-        server.createContext(
-                "/metrics",
-                exchange -> {
-                    exchange.sendResponseHeaders(200, 0);
-                    exchange.getResponseBody().write(page.getBytes(UTF_8));
-                    exchange.close();
-                });
+        server.createContext("/metrics", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(page.getBytes(UTF_8));
+            exchange.close();
+        });
         server.start();
         try {
             var endpoint = "127.9.3.2:" + server.getAddress().getPort();
@@ -51,8 +49,6 @@ class ResidentMemoryTest {
     void aMissingMetricIsAFailure() {
         assertThatThrownBy(() -> read("other 1\n")).isInstanceOf(CtlException.class);
         assertThat(output)
-                .hasToString(
-                        "FAIL: Could not read process_resident_memory_bytes before the put"
-                                + " operations.\n");
+                .hasToString("FAIL: Could not read process_resident_memory_bytes before the put" + " operations.\n");
     }
 }

@@ -30,46 +30,37 @@ class CtlSessionTest {
 
     @Test
     void aClusterThatFindsNoLeaderIsGivenUp() {
-        assertThatThrownBy(() -> leaseAfter(100, Status.UNAVAILABLE))
-                .isInstanceOf(GrpcCallException.class);
+        assertThatThrownBy(() -> leaseAfter(100, Status.UNAVAILABLE)).isInstanceOf(GrpcCallException.class);
         assertThat(grants).hasValue(4);
     }
 
     @Test
     void aRefusalIsFinal() {
-        assertThatThrownBy(() -> leaseAfter(1, Status.OUT_OF_RANGE))
-                .isInstanceOf(GrpcCallException.class);
+        assertThatThrownBy(() -> leaseAfter(1, Status.OUT_OF_RANGE)).isInstanceOf(GrpcCallException.class);
     }
 
     private long leaseAfter(int failures, Status failure) throws Exception {
-        var leases =
-                new LeaseGrpc.LeaseImplBase() {
-                    @Override
-                    public void leaseGrant(
-                            LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> to) {
-                        if (grants.incrementAndGet() <= failures) {
-                            to.onError(failure.asException());
-                        } else {
-                            to.onNext(
-                                    LeaseGrantResponse.newBuilder()
-                                            .setID(grants.get())
-                                            .setTTL(60)
-                                            .build());
-                            to.onCompleted();
-                        }
-                    }
-                };
-        var server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.9.2.3", 0))
-                        .addService(leases)
-                        .build()
-                        .start();
+        var leases = new LeaseGrpc.LeaseImplBase() {
+            @Override
+            public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> to) {
+                if (grants.incrementAndGet() <= failures) {
+                    to.onError(failure.asException());
+                } else {
+                    to.onNext(LeaseGrantResponse.newBuilder()
+                            .setID(grants.get())
+                            .setTTL(60)
+                            .build());
+                    to.onCompleted();
+                }
+            }
+        };
+        var server = NettyServerBuilder.forAddress(new InetSocketAddress("127.9.2.3", 0))
+                .addService(leases)
+                .build()
+                .start();
         var endpoints = List.of("127.9.2.3:" + server.getPort());
         try (var session =
-                CtlSession.open(
-                        () -> new GrpcCluster(endpoints, GrpcTimeouts.of(LIMIT, LIMIT)),
-                        Clock.SYSTEM,
-                        60)) {
+                CtlSession.open(() -> new GrpcCluster(endpoints, GrpcTimeouts.of(LIMIT, LIMIT)), Clock.SYSTEM, 60)) {
             return session.lease();
         } finally {
             server.shutdownNow();

@@ -35,11 +35,10 @@ final class FakeWatchServer implements AutoCloseable {
 
     FakeWatchServer() {
         try {
-            server =
-                    NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
-                            .addService(new Watches())
-                            .build()
-                            .start();
+            server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+                    .addService(new Watches())
+                    .build()
+                    .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -27,10 +27,8 @@ import turtlelab.etcdctl.v3.CtlKeyRange;
 class ResumingWatchTest {
 
     private static final Status LOST = Status.UNAVAILABLE.withDescription("gone");
-    private static final Status NO_LEADER =
-            Status.UNAVAILABLE.withDescription("etcdserver: no leader");
-    private static final String COMPACTED =
-            "ended: etcdserver: mvcc: required revision has been compacted";
+    private static final Status NO_LEADER = Status.UNAVAILABLE.withDescription("etcdserver: no leader");
+    private static final String COMPACTED = "ended: etcdserver: mvcc: required revision has been compacted";
 
     private final FakeWatchServer one = new FakeWatchServer();
     private final FakeWatchServer two = new FakeWatchServer();
@@ -50,15 +48,11 @@ class ResumingWatchTest {
         var key = CtlKeyRange.of(ByteString.copyFromUtf8("k"));
         var watchOptions = new WatchOptions(key, start, false, false);
         var clusterFactory = clusters(resolver);
-        new ResumingWatch(
-                        clusterFactory,
-                        new RecordingClock(),
-                        watchOptions,
-                        (answer, why) -> {
-                            answer.getEventsList()
-                                    .forEach(it -> told.add(it.getKv().getValue().toStringUtf8()));
-                            if (!why.isEmpty()) told.add("ended: " + why);
-                        })
+        new ResumingWatch(clusterFactory, new RecordingClock(), watchOptions, (answer, why) -> {
+                    answer.getEventsList()
+                            .forEach(it -> told.add(it.getKv().getValue().toStringUtf8()));
+                    if (!why.isEmpty()) told.add("ended: " + why);
+                })
                 .run();
     }
 

@@ -27,11 +27,8 @@ final class ClusterLabels {
         var now = new ClusterProbe(lab).probeRoles().split();
         split = now;
         if (now.isPresent() && !before.equals(now.map(ClusterSplit::cause))) {
-            listener.accept(
-                    new LabEvent.Moment(
-                            LabEvent.Topic.NOTE,
-                            Optional.empty(),
-                            now.get().cause() + "; `labctl status` names the repair"));
+            listener.accept(new LabEvent.Moment(
+                    LabEvent.Topic.NOTE, Optional.empty(), now.get().cause() + "; `labctl status` names the repair"));
         }
     }
 
@@ -43,13 +40,11 @@ final class ClusterLabels {
             return Optional.empty();
         }
         var id = Long.toHexString(status.clusterId());
-        var twin =
-                split.filter(ClusterSplit::sharesClusterId).stream()
-                        .flatMap(it -> it.clusters().stream().skip(1))
-                        .filter(it -> it.stream().anyMatch(node -> node.name().equals(name)))
-                        .findFirst();
-        return Optional.of(
-                new LabEvent.Cluster(
-                        name, twin.map(it -> id + "/" + it.getFirst().name()).orElse(id)));
+        var twin = split.filter(ClusterSplit::sharesClusterId).stream()
+                .flatMap(it -> it.clusters().stream().skip(1))
+                .filter(it -> it.stream().anyMatch(node -> node.name().equals(name)))
+                .findFirst();
+        return Optional.of(new LabEvent.Cluster(
+                name, twin.map(it -> id + "/" + it.getFirst().name()).orElse(id)));
     }
 }

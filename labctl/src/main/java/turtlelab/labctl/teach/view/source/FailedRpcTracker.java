@@ -18,24 +18,14 @@ final class FailedRpcTracker {
     /** The failures since the previous scrape; none for the first. */
     List<LabEvent.Moment> since(String metrics) {
         var events = new ArrayList<LabEvent.Moment>();
-        counters.countNew(metrics)
-                .forEach(
-                        (rpc, count) -> {
-                            // Status is the view's own polling.
-                            if (rpc.isUnary() && !rpc.isOk() && !rpc.method().equals("Status")) {
-                                var times = count == 1 ? "" : " (%d times)".formatted(count);
-                                var text =
-                                        "%s fails a %s request: %s%s"
-                                                .formatted(
-                                                        node,
-                                                        rpc.method(),
-                                                        explain(rpc.code()),
-                                                        times);
-                                events.add(
-                                        new LabEvent.Moment(
-                                                LabEvent.Topic.CLIENT, Optional.of(node), text));
-                            }
-                        });
+        counters.countNew(metrics).forEach((rpc, count) -> {
+            // Status is the view's own polling.
+            if (rpc.isUnary() && !rpc.isOk() && !rpc.method().equals("Status")) {
+                var times = count == 1 ? "" : " (%d times)".formatted(count);
+                var text = "%s fails a %s request: %s%s".formatted(node, rpc.method(), explain(rpc.code()), times);
+                events.add(new LabEvent.Moment(LabEvent.Topic.CLIENT, Optional.of(node), text));
+            }
+        });
         return events;
     }
 

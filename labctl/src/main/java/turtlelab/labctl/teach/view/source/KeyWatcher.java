@@ -55,11 +55,9 @@ final class KeyWatcher implements AutoCloseable {
         pollers.add("keys", () -> revision.get().isEmpty() ? SECOND : follow(node, revision));
     }
 
-    private Duration follow(NodeClient node, Supplier<Optional<Long>> revision)
-            throws InterruptedException {
+    private Duration follow(NodeClient node, Supplier<Optional<Long>> revision) throws InterruptedException {
         long now = revision.get().orElse(lastRevision);
-        boolean tooFast =
-                lastRevision > 0 && now - lastRevision > MAX_PER_SECOND * BACKOFF.toSeconds();
+        boolean tooFast = lastRevision > 0 && now - lastRevision > MAX_PER_SECOND * BACKOFF.toSeconds();
         skipTo(now);
         if (tooFast) { // a watch would get thousands before it could be closed
             return BACKOFF;
@@ -113,8 +111,7 @@ final class KeyWatcher implements AutoCloseable {
 
     private static LabEvent.Key key(AllKeysWatch.Change change) {
         var value = change.value().map(KeyWatcher::abbreviate);
-        return new LabEvent.Key(
-                change.revision(), abbreviate(change.key()), value, change.leased());
+        return new LabEvent.Key(change.revision(), abbreviate(change.key()), value, change.leased());
     }
 
     private static String abbreviate(String text) {

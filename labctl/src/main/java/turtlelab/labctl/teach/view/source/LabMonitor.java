@@ -62,8 +62,7 @@ public final class LabMonitor implements AutoCloseable {
     private synchronized Duration follow() {
         var lab = currentLab.get();
         var created = lab.flatMap(it -> it.folder().creationTime());
-        boolean isReplaced =
-                watcher.isPresent() && lastCreated.isPresent() && !created.equals(lastCreated);
+        boolean isReplaced = watcher.isPresent() && lastCreated.isPresent() && !created.equals(lastCreated);
         lastCreated = created;
         if (lab.isEmpty() || isReplaced) {
             stop();

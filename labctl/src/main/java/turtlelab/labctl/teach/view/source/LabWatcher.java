@@ -67,19 +67,17 @@ final class LabWatcher implements AutoCloseable {
         publishLab(now);
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
-                    node.name(),
-                    _ -> new NodeWatcher(() -> lab, node, names, clusters, journal::publish));
+                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, clusters, journal::publish));
         }
         serveReaders();
     }
 
     private void publishLab(LiveLab now) {
-        journal.publish(
-                new LabEvent.Lab(
-                        now.lab().engine().id(),
-                        now.lab().driver(),
-                        namesIn(now),
-                        new RuleSwitch(now).find().map(SafetyRule::warning)));
+        journal.publish(new LabEvent.Lab(
+                now.lab().engine().id(),
+                now.lab().driver(),
+                namesIn(now),
+                new RuleSwitch(now).find().map(SafetyRule::warning)));
     }
 
     private static List<String> namesIn(LiveLab lab) {
@@ -104,8 +102,7 @@ final class LabWatcher implements AutoCloseable {
                     .filter(node -> revision(node.name()).isPresent())
                     .findFirst()
                     .ifPresentOrElse(
-                            it -> keys.watch(it.name(), lab.client(it), () -> revision(it.name())),
-                            keys::close);
+                            it -> keys.watch(it.name(), lab.client(it), () -> revision(it.name())), keys::close);
         }
     }
 
@@ -131,7 +128,8 @@ final class LabWatcher implements AutoCloseable {
 
     private Duration readFaults() {
         var faults = new FaultInjector(lab, ProgressReporter.silent()).active();
-        journal.publish(new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
+        journal.publish(
+                new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
         return POLL_INTERVAL;
     }
 
@@ -141,7 +139,9 @@ final class LabWatcher implements AutoCloseable {
                 fault.kind().toString(),
                 fault.words(),
                 fault.nodes(),
-                fault.links().stream().map(it -> new LabEvent.Link(it.from(), it.to())).toList(),
+                fault.links().stream()
+                        .map(it -> new LabEvent.Link(it.from(), it.to()))
+                        .toList(),
                 Optional.of(fault.until()).filter(it -> it != Fault.FOREVER));
     }
 
@@ -149,20 +149,22 @@ final class LabWatcher implements AutoCloseable {
         var view = journal.view();
         clusters.update(
                 lab,
-                view.inRole(LabEvent.RaftRole.LEADER).size() > 1 || view.clusters().size() > 1);
+                view.inRole(LabEvent.RaftRole.LEADER).size() > 1
+                        || view.clusters().size() > 1);
         return SPLIT_INTERVAL;
     }
 
     /** Each poll costs a connection, and members change only with an applied entry. */
     private Duration pollMembersIfDue() {
         var view = journal.view();
-        var applied =
-                view.nodes().stream()
-                        .flatMap(name -> view.log(name).stream())
-                        .map(LabEvent.Log::applied)
-                        .toList();
+        var applied = view.nodes().stream()
+                .flatMap(name -> view.log(name).stream())
+                .map(LabEvent.Log::applied)
+                .toList();
         var interval = applied.equals(appliedAtPoll) ? IDLE_MEMBERS_INTERVAL : MEMBERS_INTERVAL;
-        if (membersPolledAt.filter(it -> lab.time().since(it).compareTo(interval) < 0).isEmpty()) {
+        if (membersPolledAt
+                .filter(it -> lab.time().since(it).compareTo(interval) < 0)
+                .isEmpty()) {
             appliedAtPoll = pollMembers() ? applied : List.of();
         }
         return POLL_INTERVAL;
@@ -175,12 +177,11 @@ final class LabWatcher implements AutoCloseable {
      */
     private boolean pollMembers() {
         var view = journal.view();
-        var furthest =
-                view.nodes().stream()
-                        .filter(name -> !view.isInOtherCluster(name))
-                        .flatMap(name -> view.log(name).stream())
-                        .max(Comparator.comparingLong(LabEvent.Log::applied))
-                        .map(LabEvent.Log::name);
+        var furthest = view.nodes().stream()
+                .filter(name -> !view.isInOtherCluster(name))
+                .flatMap(name -> view.log(name).stream())
+                .max(Comparator.comparingLong(LabEvent.Log::applied))
+                .map(LabEvent.Log::name);
         var source = view.leader().or(() -> furthest);
         var known = source.flatMap(name -> LabMembership.fetch(lab, lab.lab().node(name)));
         known.ifPresent(this::publishMembers);
@@ -197,11 +198,7 @@ final class LabWatcher implements AutoCloseable {
         if (members.equals(view.members()) && largest.equals(view.membersCluster())) {
             return;
         }
-        var cluster =
-                lab.client(known.source())
-                        .status()
-                        .toOptional()
-                        .flatMap(it -> clusters.label(name, it));
+        var cluster = lab.client(known.source()).status().toOptional().flatMap(it -> clusters.label(name, it));
         cluster.ifPresent(journal::publish);
         if (!journal.view().isInOtherCluster(name)) {
             journal.publish(new LabEvent.Members(members, cluster.map(LabEvent.Cluster::id)));
@@ -209,12 +206,11 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private LabEvent.Member member(RemoteMember member) {
-        var name =
-                lab.lab().nodes().stream()
-                        .filter(node -> member.peerUrls().contains(lab.urls(node).peer()))
-                        .map(NodeSpec::name)
-                        .findFirst()
-                        .orElse(member.name().isEmpty() ? member.hex() : member.name());
+        var name = lab.lab().nodes().stream()
+                .filter(node -> member.peerUrls().contains(lab.urls(node).peer()))
+                .map(NodeSpec::name)
+                .findFirst()
+                .orElse(member.name().isEmpty() ? member.hex() : member.name());
         names.put(member.id(), name);
         return new LabEvent.Member(member.hex(), name, member.learner(), member.started());
     }

@@ -26,12 +26,8 @@ final class MetricsSampler {
         if (MetricSample.parse(text, DB_SIZE).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new LabEvent.Metrics(
-                        node,
-                        fsyncMillis(text),
-                        (long) value(text, LEADER_CHANGES),
-                        (long) value(text, DB_SIZE)));
+        return Optional.of(new LabEvent.Metrics(
+                node, fsyncMillis(text), (long) value(text, LEADER_CHANGES), (long) value(text, DB_SIZE)));
     }
 
     private Optional<Double> fsyncMillis(String text) {
@@ -46,6 +42,8 @@ final class MetricsSampler {
     }
 
     private static double value(String text, String name) {
-        return MetricSample.parse(text, name).stream().mapToDouble(MetricSample::value).sum();
+        return MetricSample.parse(text, name).stream()
+                .mapToDouble(MetricSample::value)
+                .sum();
     }
 }

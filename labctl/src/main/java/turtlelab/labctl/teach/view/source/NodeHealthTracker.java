@@ -48,8 +48,7 @@ final class NodeHealthTracker {
         }
         publish(
                 new LabEvent.Role(name, roleOf(now), now.term(), leader, Optional.empty()),
-                new LabEvent.Log(
-                        name, Optional.empty(), now.commitIndex(), now.appliedIndex(), List.of()));
+                new LabEvent.Log(name, Optional.empty(), now.commitIndex(), now.appliedIndex(), List.of()));
     }
 
     /** Records a failed status request. */
@@ -59,10 +58,9 @@ final class NodeHealthTracker {
 
     /** Records the result of looking up the node's process. */
     synchronized void onProcess(Optional<NodeProcess> process) {
-        absence =
-                process.isEmpty()
-                        ? Optional.of(Health.STOPPED)
-                        : process.filter(NodeProcess::paused).map(_ -> Health.PAUSED);
+        absence = process.isEmpty()
+                ? Optional.of(Health.STOPPED)
+                : process.filter(NodeProcess::paused).map(_ -> Health.PAUSED);
         if (absence.isPresent()) {
             lastContact = Optional.empty();
             lastInspected = Optional.empty();

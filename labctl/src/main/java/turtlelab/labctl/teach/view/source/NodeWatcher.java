@@ -62,12 +62,10 @@ final class NodeWatcher implements AutoCloseable {
         failures = new FailedRpcTracker(node.name());
         pollers.add("status", this::pollStatus);
         pollers.add("process", this::findProcess);
-        pollers.add(
-                "staleness",
-                () -> {
-                    health.report();
-                    return STALENESS_POLL;
-                });
+        pollers.add("staleness", () -> {
+            health.report();
+            return STALENESS_POLL;
+        });
         var sampler = new MetricsSampler(node.name());
         pollers.add("metrics", () -> pollMetrics(sampler));
         pollers.add("failures", this::awaitFailures);
@@ -99,8 +97,7 @@ final class NodeWatcher implements AutoCloseable {
         }
         newFailures.drainPermits();
         var metrics = lab.get().client(node).metrics(RpcCounters.METRIC).toOptional();
-        metrics.ifPresentOrElse(
-                it -> listener.accept(List.copyOf(failures.since(it))), this::signalFailures);
+        metrics.ifPresentOrElse(it -> listener.accept(List.copyOf(failures.since(it))), this::signalFailures);
         return SLOW_POLL;
     }
 
@@ -109,36 +106,25 @@ final class NodeWatcher implements AutoCloseable {
     }
 
     private Duration pollStatus() {
-        lab.get()
-                .client(node)
-                .status()
-                .toOptional()
-                .ifPresentOrElse(this::onStatus, health::onNoResponse);
+        lab.get().client(node).status().toOptional().ifPresentOrElse(this::onStatus, health::onNoResponse);
         return !health.hasInspector() ? FAST_POLL : SLOW_POLL;
     }
 
     private void onStatus(NodeStatus status) {
         names.put(status.memberId(), node.name());
         clusters.label(node.name(), status).ifPresent(it -> listener.accept(List.of(it)));
-        var leader =
-                status.isLeader()
-                        ? node.name()
-                        : names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
+        var leader = status.isLeader()
+                ? node.name()
+                : names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
         health.onStatus(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
     }
 
     private Duration announceExitError() {
         try {
-            var error =
-                    health.isStopped()
-                            ? new ClusterProbe(lab.get()).readExitError(node)
-                            : Optional.<String>empty();
+            var error = health.isStopped() ? new ClusterProbe(lab.get()).readExitError(node) : Optional.<String>empty();
             if (error.isPresent() && !error.equals(exitError)) {
                 var text = "%s exited with an error: %s".formatted(node.name(), error.get());
-                listener.accept(
-                        List.of(
-                                new LabEvent.Moment(
-                                        LabEvent.Topic.NOTE, Optional.of(node.name()), text)));
+                listener.accept(List.of(new LabEvent.Moment(LabEvent.Topic.NOTE, Optional.of(node.name()), text)));
             }
             exitError = error;
         } catch (LabException _) {

@@ -34,12 +34,10 @@ final class PollerGroup implements AutoCloseable {
 
     /** Adds a source, which is restarted whenever it returns. */
     void add(LabEventSource source, Consumer<LabEvent> listener) {
-        add(
-                "source",
-                () -> {
-                    source.follow(listener);
-                    return RETRY_DELAY;
-                });
+        add("source", () -> {
+            source.follow(listener);
+            return RETRY_DELAY;
+        });
     }
 
     private void repeat(Poller poller) {

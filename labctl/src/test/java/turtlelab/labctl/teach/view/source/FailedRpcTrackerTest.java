@@ -10,7 +10,9 @@ class FailedRpcTrackerTest {
     private final FailedRpcTracker calls = new FailedRpcTracker("t1");
 
     private List<String> since(String... lines) {
-        return calls.since(String.join("\n", lines)).stream().map(LabEvent.Moment::text).toList();
+        return calls.since(String.join("\n", lines)).stream()
+                .map(LabEvent.Moment::text)
+                .toList();
     }
 
     private static String count(String method, String code, String number) {
@@ -22,12 +24,11 @@ class FailedRpcTrackerTest {
     void onlyErrorsSinceTheLastScrapeAreReported() {
         assertThat(since(count("Put", "Unavailable", "1e+06"))).isEmpty();
 
-        assertThat(
-                        since(
-                                count("Put", "Unavailable", "1.000003e+06"),
-                                count("Put", "OK", "9"),
-                                count("Watch", "Canceled", "2"),
-                                count("Range", "OutOfRange", "1")))
+        assertThat(since(
+                        count("Put", "Unavailable", "1.000003e+06"),
+                        count("Put", "OK", "9"),
+                        count("Watch", "Canceled", "2"),
+                        count("Range", "OutOfRange", "1")))
                 .containsExactly(
                         "t1 fails a Put request: no leader, or a timeout (3 times)",
                         "t1 fails a Range request: no such revision");

@@ -39,13 +39,10 @@ class LabMonitorIT {
 
     private final List<LabEvent> seen = new CopyOnWriteArrayList<>();
     private final EventJournal journal =
-            new EventJournal(
-                    InstantSource.system(),
-                    Clock.SYSTEM,
-                    Duration.ofMillis(50),
-                    it -> seen.add(it.event()));
+            new EventJournal(InstantSource.system(), Clock.SYSTEM, Duration.ofMillis(50), it -> seen.add(it.event()));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @NeedsEtcd
@@ -71,16 +68,14 @@ class LabMonitorIT {
     void noOtherSourcePublishesBeforeTheFirstPoll() throws InterruptedException {
         var other = new LabEvent.Unlisted(1);
         var spoken = new CountDownLatch(1);
-        Supplier<Optional<LiveLab>> slowly =
-                () -> {
-                    var _ = Uninterruptibles.awaitUninterruptibly(spoken, Duration.ofMillis(200));
-                    return Optional.empty();
-                };
-        LabEventSource source =
-                listener -> {
-                    listener.accept(other);
-                    spoken.countDown();
-                };
+        Supplier<Optional<LiveLab>> slowly = () -> {
+            var _ = Uninterruptibles.awaitUninterruptibly(spoken, Duration.ofMillis(200));
+            return Optional.empty();
+        };
+        LabEventSource source = listener -> {
+            listener.accept(other);
+            spoken.countDown();
+        };
         try (var _ = new LabMonitor(slowly, journal, Clock.SYSTEM, List.of(source))) {
             await(() -> seen.contains(other));
             assertThat(seen.getFirst()).isNotEqualTo(other);
@@ -109,10 +104,9 @@ class LabMonitorIT {
         put(lab, "last", "v");
         await(() -> has("last"));
         long listed = seen.stream().filter(LabEvent.Key.class::isInstance).count();
-        long counted =
-                seen.stream()
-                        .mapToLong(it -> it instanceof LabEvent.Unlisted(long n) ? n : 0)
-                        .sum();
+        long counted = seen.stream()
+                .mapToLong(it -> it instanceof LabEvent.Unlisted(long n) ? n : 0)
+                .sum();
         assertThat(listed + counted).isEqualTo(22);
     }
 

@@ -10,14 +10,12 @@ class MetricsSamplerTest {
     private final MetricsSampler sampler = new MetricsSampler("t1");
 
     private Optional<LabEvent> scrape(int seconds, int count) {
-        return sampler.sample(
-                """
+        return sampler.sample("""
                 etcd_disk_wal_fsync_duration_seconds_sum %d
                 etcd_disk_wal_fsync_duration_seconds_count %d
                 etcd_server_leader_changes_seen_total 2
                 etcd_mvcc_db_total_size_in_bytes 2.048e+06
-                """
-                        .formatted(seconds, count));
+                """.formatted(seconds, count));
     }
 
     private static LabEvent sample(Optional<Double> millis) {

@@ -69,18 +69,13 @@ class NodeHealthTrackerTest {
 
     @Test
     void theStatusIsPublishedOnlyWhileTheInspectorIsSilent() throws InterruptedException {
-        healthTracker.onRole(
-                new LabEvent.Role(
-                        "t1", RaftRole.CANDIDATE, 5, Optional.empty(), Optional.of("t1")));
+        healthTracker.onRole(new LabEvent.Role("t1", RaftRole.CANDIDATE, 5, Optional.empty(), Optional.of("t1")));
         told.clear();
         respond(1, false);
         assertThat(told).isEmpty();
 
         time.pause(Duration.ofSeconds(1));
         respond(1, false);
-        assertThat(told)
-                .startsWith(
-                        new LabEvent.Role(
-                                "t1", RaftRole.LEADER, 4, Optional.of("t1"), Optional.empty()));
+        assertThat(told).startsWith(new LabEvent.Role("t1", RaftRole.LEADER, 4, Optional.of("t1"), Optional.empty()));
     }
 }

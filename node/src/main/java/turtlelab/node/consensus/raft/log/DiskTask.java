@@ -13,8 +13,7 @@ public sealed interface DiskTask {
     /**
      * @param hardState null when it is unchanged
      */
-    record Write(long number, @Nullable HardState hardState, List<RaftEntry> entries)
-            implements DiskTask {}
+    record Write(long number, @Nullable HardState hardState, List<RaftEntry> entries) implements DiskTask {}
 
     /** Restarts the log after the position of an installed snapshot. */
     record Restart(long number, LogPosition position, HardState hardState) implements DiskTask {}

@@ -13,34 +13,27 @@ public final class LeaderConflict {
      *
      * @param leader the leader that this node knows, or none
      */
-    public static Optional<String> find(
-            RaftMessage message, MemberId leader, LogWindow log, long commit) {
+    public static Optional<String> find(RaftMessage message, MemberId leader, LogWindow log, long commit) {
         if (!leader.isNone() && !leader.equals(message.from())) {
-            return Optional.of(
-                    "two leaders in term %d: %s and %s"
-                            .formatted(message.term(), leader, message.from()));
+            return Optional.of("two leaders in term %d: %s and %s".formatted(message.term(), leader, message.from()));
         }
-        if (message instanceof RaftMessage.AppendEntries append
-                && contradicts(append, log, commit)) {
+        if (message instanceof RaftMessage.AppendEntries append && contradicts(append, log, commit)) {
             return Optional.of(
-                    "leader %s of term %d lacks committed entries"
-                            .formatted(message.from(), message.term()));
+                    "leader %s of term %d lacks committed entries".formatted(message.from(), message.term()));
         }
         return Optional.empty();
     }
 
     /** By the log matching property, comparing the last committed index in the append suffices. */
-    private static boolean contradicts(
-            RaftMessage.AppendEntries append, LogWindow log, long commit) {
+    private static boolean contradicts(RaftMessage.AppendEntries append, LogWindow log, long commit) {
         long index = Math.min(commit, append.lastIndex());
         long offset = index - append.previous().index();
         if (offset < 0 || log.term(index) < 0) {
             return false;
         }
-        long term =
-                offset == 0
-                        ? append.previous().term()
-                        : append.entries().get((int) offset - 1).term();
+        long term = offset == 0
+                ? append.previous().term()
+                : append.entries().get((int) offset - 1).term();
         return term != log.term(index);
     }
 }

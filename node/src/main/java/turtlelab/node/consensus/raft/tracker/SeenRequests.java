@@ -15,22 +15,20 @@ public final class SeenRequests {
     private static final int WIDTH = 4096;
     private static final int MAX_RUNS = 256;
 
-    private final Map<Run, Window> windows =
-            new LinkedHashMap<>(MAX_RUNS, 0.75f, true) {
-                private static final long serialVersionUID = 1;
+    private final Map<Run, Window> windows = new LinkedHashMap<>(MAX_RUNS, 0.75f, true) {
+        private static final long serialVersionUID = 1;
 
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Run, Window> eldest) {
-                    return size() > MAX_RUNS;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Run, Window> eldest) {
+            return size() > MAX_RUNS;
+        }
+    };
 
     private record Run(MemberId origin, long run) {}
 
     /** Whether this is the first copy; remembers it. */
     public boolean first(MemberId origin, long id) {
-        var window =
-                windows.computeIfAbsent(new Run(origin, id >>> COUNTER_BITS), _ -> new Window());
+        var window = windows.computeIfAbsent(new Run(origin, id >>> COUNTER_BITS), _ -> new Window());
         return window.first(id & ((1L << COUNTER_BITS) - 1));
     }
 

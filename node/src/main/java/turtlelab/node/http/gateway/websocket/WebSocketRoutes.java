@@ -36,8 +36,7 @@ public final class WebSocketRoutes {
 
     /** Registers the routes. */
     public void addTo(ServletContextHandler context) {
-        JettyWebSocketServletContainerInitializer.configure(
-                context, (_, container) -> addTo(container));
+        JettyWebSocketServletContainerInitializer.configure(context, (_, container) -> addTo(container));
     }
 
     private void addTo(JettyWebSocketServerContainer container) {
@@ -45,16 +44,11 @@ public final class WebSocketRoutes {
         container.setMaxBinaryMessageSize(maxMessageBytes);
         container.setMaxFrameSize(maxMessageBytes);
         container.setIdleTimeout(FIRST_RESPONSE_TIMEOUT);
-        calls.forEach(
-                (path, call) ->
-                        container.addMapping(
-                                path, (request, response) -> open(request, response, call)));
+        calls.forEach((path, call) -> container.addMapping(path, (request, response) -> open(request, response, call)));
     }
 
     private static WebSocketHandler open(
-            JettyServerUpgradeRequest request,
-            JettyServerUpgradeResponse response,
-            WebSocketCall call) {
+            JettyServerUpgradeRequest request, JettyServerUpgradeResponse response, WebSocketCall call) {
         var protocols = request.getSubProtocols();
         if (!protocols.isEmpty()) {
             response.setAcceptedSubProtocol(protocols.getFirst());

@@ -51,12 +51,14 @@ final class AuthBody {
     }
 
     /** Null if absent. */
-    @Nullable List<String> texts(String name) throws InvalidException {
+    @Nullable
+    List<String> texts(String name) throws InvalidException {
         return texts(root, name);
     }
 
     /** Null if absent. */
-    @Nullable V2Permissions permissions(String name) throws InvalidException {
+    @Nullable
+    V2Permissions permissions(String name) throws InvalidException {
         var node = field(root, name);
         if (node.isEmpty()) {
             return null;
@@ -69,8 +71,7 @@ final class AuthBody {
         return new V2Permissions(texts(lists, "read"), texts(lists, "write"));
     }
 
-    private static @Nullable List<String> texts(JsonNode object, String name)
-            throws InvalidException {
+    private static @Nullable List<String> texts(JsonNode object, String name) throws InvalidException {
         var node = field(object, name);
         if (node.isEmpty()) {
             return null;

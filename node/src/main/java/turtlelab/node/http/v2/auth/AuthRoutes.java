@@ -54,19 +54,16 @@ public final class AuthRoutes {
     /** Registers a collection and its elements, with and without a trailing slash. */
     private void collection(RoutesConfig routes, String path, Handler list, ItemHandler item) {
         HttpResource.of(PREFIX + path, "GET").register(routes, forRoot(list));
-        HttpResource.anyMethod(PREFIX + path + "/*")
-                .register(
-                        routes,
-                        ctx -> {
-                            var names = names(ctx);
-                            if (names.length == 1) {
-                                only(ctx, forRoot(list), "GET");
-                            } else if (names.length == 2) {
-                                only(ctx, forRoot(each -> item.handle(each, names[1])), ALL);
-                            } else {
-                                V2Replies.message(ctx, 400, "Invalid path");
-                            }
-                        });
+        HttpResource.anyMethod(PREFIX + path + "/*").register(routes, ctx -> {
+            var names = names(ctx);
+            if (names.length == 1) {
+                only(ctx, forRoot(list), "GET");
+            } else if (names.length == 2) {
+                only(ctx, forRoot(each -> item.handle(each, names[1])), ALL);
+            } else {
+                V2Replies.message(ctx, 400, "Invalid path");
+            }
+        });
     }
 
     private static String[] names(Context ctx) {
@@ -126,10 +123,7 @@ public final class AuthRoutes {
             case "PUT" -> putRole(ctx, name);
             case "DELETE" -> proposer.propose(ctx, new V2AuthCommand.DeleteRole(name));
             default ->
-                    accounts()
-                            .role(name)
-                            .ifPresentOrElse(
-                                    role -> ok(ctx, AuthJson.of(role)), () -> noRole(ctx, name));
+                accounts().role(name).ifPresentOrElse(role -> ok(ctx, AuthJson.of(role)), () -> noRole(ctx, name));
         }
     }
 

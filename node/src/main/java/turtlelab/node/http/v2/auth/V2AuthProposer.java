@@ -27,7 +27,7 @@ record V2AuthProposer(Replica replica) {
     void putWithEmptyRoles(Context ctx, V2AuthCommand.PutUser put) throws InterruptedException {
         var create = new V2AuthCommand.CreateUser(put.name(), put.hash(), List.of());
         var outcome = outcome(create);
-        if (outcome instanceof Outcome.Applied(ApplyResult.V2Auth(V2AuthResult.Refused _), _, _)) {
+        if (outcome instanceof Outcome.Applied(ApplyResult.V2Auth(V2AuthResult.Refused _), var _, var _)) {
             outcome = outcome(put);
         }
         respond(ctx, put, outcome);
@@ -35,21 +35,17 @@ record V2AuthProposer(Replica replica) {
 
     private Outcome outcome(V2AuthCommand command) throws InterruptedException {
         return ReplicaFutures.awaitOr(
-                replica.execute(new Command.V2Auth(command)),
-                () -> new Outcome.Unknown(Reason.TIMED_OUT));
+                replica.execute(new Command.V2Auth(command)), () -> new Outcome.Unknown(Reason.TIMED_OUT));
     }
 
     private static void respond(Context ctx, V2AuthCommand command, Outcome outcome) {
         switch (outcome) {
-            case Outcome.Applied(ApplyResult.V2Auth(var answer), _, _) ->
-                    sendResult(ctx, command, answer);
-            case Outcome.Applied(ApplyResult.Refused(var why), _, _) ->
-                    V2Replies.message(ctx, 400, EtcdError.of(why).text());
-            case Outcome.Applied(var other, _, _) -> V2Replies.message(ctx, 500, other.toString());
-            case Outcome.NotApplied(var reason) ->
-                    V2Replies.message(ctx, 500, RaftFailures.text(reason));
-            case Outcome.Unknown(var reason) ->
-                    V2Replies.message(ctx, 500, RaftFailures.text(reason));
+            case Outcome.Applied(ApplyResult.V2Auth(var answer), var _, var _) -> sendResult(ctx, command, answer);
+            case Outcome.Applied(ApplyResult.Refused(var why), var _, var _) ->
+                V2Replies.message(ctx, 400, EtcdError.of(why).text());
+            case Outcome.Applied(var other, var _, var _) -> V2Replies.message(ctx, 500, other.toString());
+            case Outcome.NotApplied(var reason) -> V2Replies.message(ctx, 500, RaftFailures.text(reason));
+            case Outcome.Unknown(var reason) -> V2Replies.message(ctx, 500, RaftFailures.text(reason));
         }
     }
 
@@ -62,15 +58,14 @@ record V2AuthProposer(Replica replica) {
                 V2Replies.json(ctx, isCreated ? 201 : 200, AuthJson.changed(user));
             }
             case V2AuthResult.OfRole(var role, var created) ->
-                    V2Replies.json(ctx, created ? 201 : 200, AuthJson.of(role));
+                V2Replies.json(ctx, created ? 201 : 200, AuthJson.of(role));
             case V2AuthResult.Refused(var reason, var text) -> {
-                int status =
-                        switch (reason) {
-                            case INVALID -> 400;
-                            case FORBIDDEN -> 403;
-                            case MISSING -> 404;
-                            case CONFLICT -> 409;
-                        };
+                int status = switch (reason) {
+                    case INVALID -> 400;
+                    case FORBIDDEN -> 403;
+                    case MISSING -> 404;
+                    case CONFLICT -> 409;
+                };
                 V2Replies.message(ctx, status, text);
             }
         }

@@ -52,10 +52,7 @@ final class KeysParameters {
         boolean dir = flag("dir");
         boolean quorum = flag("quorum");
         boolean stream = flag("stream");
-        rejectIf(
-                wait && !method.equals("GET"),
-                V2Code.INVALID_FIELD,
-                "\"wait\" can only be used with GET requests");
+        rejectIf(wait && !method.equals("GET"), V2Code.INVALID_FIELD, "\"wait\" can only be used with GET requests");
         rejectIf(
                 form.has("prevValue") && form.get("prevValue").isEmpty(),
                 V2Code.PREVIOUS_VALUE_REQUIRED,
@@ -90,27 +87,19 @@ final class KeysParameters {
     }
 
     private Optional<Boolean> prevExist() throws ParameterException {
-        return form.has("prevExist")
-                ? Optional.of(bool("prevExist", "prevExist"))
-                : Optional.empty();
+        return form.has("prevExist") ? Optional.of(bool("prevExist", "prevExist")) : Optional.empty();
     }
 
     private boolean refresh(OptionalLong ttl) throws ParameterException {
         boolean refresh = form.has("refresh") && bool("refresh", "refresh");
-        rejectIf(
-                refresh && !form.get("value").isEmpty(),
-                V2Code.VALUE_ON_REFRESH,
-                "A value was provided on a refresh");
+        rejectIf(refresh && !form.get("value").isEmpty(), V2Code.VALUE_ON_REFRESH, "A value was provided on a refresh");
         rejectIf(refresh && ttl.isEmpty(), V2Code.TTL_REQUIRED_ON_REFRESH, "No TTL value set");
         return refresh;
     }
 
     private boolean bool(String name, String shown) throws ParameterException {
         var value = form.get(name);
-        rejectIf(
-                !TRUE.contains(value) && !FALSE.contains(value),
-                V2Code.INVALID_FIELD,
-                "invalid value for " + shown);
+        rejectIf(!TRUE.contains(value) && !FALSE.contains(value), V2Code.INVALID_FIELD, "invalid value for " + shown);
         return TRUE.contains(value);
     }
 

@@ -20,8 +20,7 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
     }
 
     /** The response for a result of the v2 store. */
-    static KeysReply result(
-            Replica replica, V2Result result, boolean noValueOnSuccess, Instant now) {
+    static KeysReply result(Replica replica, V2Result result, boolean noValueOnSuccess, Instant now) {
         return switch (result) {
             case V2Result.Event event -> {
                 var brief = noValueOnSuccess && mayBeBrief(event);
@@ -35,8 +34,7 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
                                 : overflow -> V2EventJson.write(event, now, overflow));
             }
             case V2Result.Error error -> error(replica, error);
-            case V2Result.Expired _ ->
-                    throw new IllegalStateException("an expiry cannot result from an HTTP request");
+            case V2Result.Expired _ -> throw new IllegalStateException("an expiry cannot result from an HTTP request");
         };
     }
 
@@ -80,8 +78,7 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
                     INVALID_FORM,
                     VALUE_ON_REFRESH,
                     TTL_REQUIRED_ON_REFRESH,
-                    EVENT_CLEARED ->
-                    400;
+                    EVENT_CLEARED -> 400;
         };
     }
 }

@@ -24,16 +24,14 @@ import turtlelab.node.state.v2.V2WatchResult;
  */
 public final class KeysRoutes {
     private static final String PREFIX = "/v2/keys";
-    private static final String NO_MEMORY =
-            "no memory for more v2 watches: end some, or raise TURTLED_HEAP";
+    private static final String NO_MEMORY = "no memory for more v2 watches: end some, or raise TURTLED_HEAP";
 
     private final Replica replica;
     private final TimeSource time;
     private final KeysService service;
     private final V2WatchService watchService;
 
-    public KeysRoutes(
-            Replica replica, TimeSource time, KeysService service, V2WatchService watchService) {
+    public KeysRoutes(Replica replica, TimeSource time, KeysService service, V2WatchService watchService) {
         this.replica = replica;
         this.time = time;
         this.service = service;
@@ -41,15 +39,14 @@ public final class KeysRoutes {
     }
 
     public void register(RoutesConfig routes) {
-        HttpResource.of(PREFIX, "HEAD", "GET", "PUT", "POST", "DELETE")
-                .registerTree(routes, this::handle);
+        HttpResource.of(PREFIX, "HEAD", "GET", "PUT", "POST", "DELETE").registerTree(routes, this::handle);
     }
 
     private void handle(Context ctx) throws IOException, InterruptedException {
         switch (service.handle(rawRequest(ctx))) {
             case Response.Ready(var reply) -> send(ctx, reply);
             case Response.Later(var reply) ->
-                    send(ctx, ReplicaFutures.awaitOr(reply, () -> service::timedOut).get());
+                send(ctx, ReplicaFutures.awaitOr(reply, () -> service::timedOut).get());
             case Response.Events(var request) -> watch(ctx, request);
         }
     }
@@ -65,12 +62,11 @@ public final class KeysRoutes {
 
     private static GoForm form(Context ctx, String method) throws IOException {
         var query = ctx.req().getQueryString();
-        return GoForm.read(
-                new GoForm.Source(
-                        method.equals("PUT") || method.equals("POST"),
-                        ctx.req().getContentType(),
-                        ctx.req().getInputStream(),
-                        query == null ? "" : query));
+        return GoForm.read(new GoForm.Source(
+                method.equals("PUT") || method.equals("POST"),
+                ctx.req().getContentType(),
+                ctx.req().getInputStream(),
+                query == null ? "" : query));
     }
 
     private static void send(Context ctx, KeysReply reply) throws IOException {
@@ -103,11 +99,7 @@ public final class KeysRoutes {
             var reply = KeysReply.result(replica, error, false, time.now());
             send(ctx, service.requests().completed(ctx.req().getMethod(), reply));
         } else if (watchService.isFull()) {
-            send(
-                    ctx,
-                    service.requests()
-                            .completed(
-                                    ctx.req().getMethod(), KeysReply.failed(replica, NO_MEMORY)));
+            send(ctx, service.requests().completed(ctx.req().getMethod(), KeysReply.failed(replica, NO_MEMORY)));
         } else {
             watchService.start(ctx, view, options);
         }

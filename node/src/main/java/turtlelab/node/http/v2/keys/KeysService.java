@@ -67,11 +67,10 @@ public final class KeysService {
         var path = V2Path.clean(raw.key());
         return switch (KeysParameters.check(method, path, raw.form())) {
             case KeysParameters.Checked.Bad(var code, var cause) ->
-                    new Response.Ready(KeysReply.refused(replica, code, cause));
-            case KeysParameters.Checked.Good(var request) when !isAllowed(raw, request) ->
-                    new Response.Ready(
-                            KeysReply.refused(
-                                    replica, V2Code.UNAUTHORIZED, "Insufficient credentials"));
+                new Response.Ready(KeysReply.refused(replica, code, cause));
+            case KeysParameters.Checked.Good(var request)
+            when !isAllowed(raw, request) ->
+                new Response.Ready(KeysReply.refused(replica, V2Code.UNAUTHORIZED, "Insufficient credentials"));
             case KeysParameters.Checked.Good(var request) -> serve(method, request);
         };
     }
@@ -103,8 +102,7 @@ public final class KeysService {
     /** etcd matches permissions against the path without normalizing it. */
     private boolean isAllowed(RawRequest raw, KeysRequest request) throws InterruptedException {
         return guard.mayAccess(
-                raw.caller(),
-                new V2Authorizer.Access(raw.key(), request.flags().recursive(), !raw.isRead()));
+                raw.caller(), new V2Authorizer.Access(raw.key(), request.flags().recursive(), !raw.isRead()));
     }
 
     private Response read(String method, KeysRequest request) {
@@ -115,13 +113,8 @@ public final class KeysService {
         if (!flags.quorum()) {
             return new Response.Ready(requests.completed(method, get(request)));
         }
-        return new Response.Later(
-                replica.readIndex()
-                        .thenApply(
-                                point ->
-                                        () ->
-                                                requests.completed(
-                                                        method, confirmed(point, request))));
+        return new Response.Later(replica.readIndex()
+                .thenApply(point -> () -> requests.completed(method, confirmed(point, request))));
     }
 
     private KeysReply confirmed(Outcome.ReadIndex point, KeysRequest request) {
@@ -139,26 +132,20 @@ public final class KeysService {
     }
 
     private Response write(String method, KeysRequest request, V2Command command) {
-        return new Response.Later(
-                replica.execute(new Command.V2(command))
-                        .thenApply(
-                                outcome ->
-                                        () ->
-                                                requests.completed(
-                                                        method, written(outcome, request))));
+        return new Response.Later(replica.execute(new Command.V2(command))
+                .thenApply(outcome -> () -> requests.completed(method, written(outcome, request))));
     }
 
     private KeysReply written(Outcome outcome, KeysRequest request) {
         return switch (outcome) {
-            case Outcome.Applied(ApplyResult.V2(var result), _, _) ->
-                    KeysReply.result(
-                            replica, result, request.flags().noValueOnSuccess(), time.now());
-            case Outcome.Applied(ApplyResult.Refused(var why), _, _) ->
-                    KeysReply.refused(replica, V2Code.INVALID_FORM, EtcdError.of(why).text());
-            case Outcome.Applied(var other, _, _) ->
-                    throw new IllegalStateException("unexpected result of a v2 command: " + other);
-            case Outcome.NotApplied(var refusal) ->
-                    KeysReply.failed(replica, RaftFailures.text(refusal));
+            case Outcome.Applied(ApplyResult.V2(var result), var _, var _) ->
+                KeysReply.result(replica, result, request.flags().noValueOnSuccess(), time.now());
+            case Outcome.Applied(ApplyResult.Refused(var why), var _, var _) ->
+                KeysReply.refused(
+                        replica, V2Code.INVALID_FORM, EtcdError.of(why).text());
+            case Outcome.Applied(var other, var _, var _) ->
+                throw new IllegalStateException("unexpected result of a v2 command: " + other);
+            case Outcome.NotApplied(var refusal) -> KeysReply.failed(replica, RaftFailures.text(refusal));
             case Outcome.Unknown(var reason) -> failed(reason);
         };
     }

@@ -35,21 +35,14 @@ public final class RequestCounts {
         metrics.counters(
                 "etcd_http_received_total",
                 "Counter of requests received into the system (successfully parsed and authd).",
-                values ->
-                        received.forEach(
-                                (method, count) -> values.call((double) count.sum(), method)),
+                values -> received.forEach((method, count) -> values.call((double) count.sum(), method)),
                 "method");
         metrics.counters(
                 "etcd_http_failed_total",
                 "Counter of handle failures of requests (non-watches), by method (GET/PUT etc.) and"
                         + " code (400, 500 etc.).",
-                values ->
-                        failed.forEach(
-                                (it, count) ->
-                                        values.call(
-                                                (double) count.sum(),
-                                                it.method,
-                                                Integer.toString(it.status))),
+                values -> failed.forEach(
+                        (it, count) -> values.call((double) count.sum(), it.method, Integer.toString(it.status))),
                 "method",
                 "code");
     }

@@ -59,15 +59,18 @@ public final class StatsRoutes {
     private void self(Context ctx) {
         var status = replica.status();
         var leads = leadership(status.leader());
-        var name = replica.state().members().find(replica.self()).map(MemberInfo::name).orElse("");
+        var name = replica.state()
+                .members()
+                .find(replica.self())
+                .map(MemberInfo::name)
+                .orElse("");
         var uptime = Duration.between(leads.since, time.now());
-        var json =
-                new GoJson()
-                        .begin()
-                        .field("name", name)
-                        .field("id", replica.self().hex())
-                        .field("state", state(status.role()))
-                        .field("startTime", GoTimeText.of(startTime));
+        var json = new GoJson()
+                .begin()
+                .field("name", name)
+                .field("id", replica.self().hex())
+                .field("state", state(status.role()))
+                .field("startTime", GoTimeText.of(startTime));
         json.name("leaderInfo")
                 .begin()
                 .field("leader", leads.leader.isNone() ? "" : leads.leader.hex())
@@ -132,7 +135,9 @@ public final class StatsRoutes {
         json.field("current", latency.current());
         json.field("average", latency.average());
         json.field("standardDeviation", latency.standardDeviation());
-        json.field("minimum", latency.minimum()).field("maximum", latency.maximum()).end();
+        json.field("minimum", latency.minimum())
+                .field("maximum", latency.maximum())
+                .end();
         json.name("counts").begin();
         json.field("fail", stats.failures()).field("success", stats.successes()).end();
         json.end();

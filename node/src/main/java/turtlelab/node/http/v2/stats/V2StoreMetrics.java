@@ -18,8 +18,7 @@ public final class V2StoreMetrics {
     private V2StoreMetrics() {}
 
     /** Registers the metrics. Call once. */
-    public static void register(
-            PrometheusRegistry registry, Replica replica, ReadCounts reads, V2WatchHub hub) {
+    public static void register(PrometheusRegistry registry, Replica replica, ReadCounts reads, V2WatchHub hub) {
         byAction(
                 registry,
                 "reads_total",
@@ -73,10 +72,7 @@ public final class V2StoreMetrics {
         for (var action : V2Action.values()) {
             switch (action) {
                 case SET, CREATE, UPDATE, DELETE, COMPARE_AND_SWAP, COMPARE_AND_DELETE ->
-                        sink.add(
-                                action.wireName(),
-                                counts.failures(action)
-                                        + (successes ? counts.successes(action) : 0));
+                    sink.add(action.wireName(), counts.failures(action) + (successes ? counts.successes(action) : 0));
                 case GET, EXPIRE -> {}
             }
         }
@@ -88,15 +84,11 @@ public final class V2StoreMetrics {
                 .name("etcd_debugging_store_" + name)
                 .help(help)
                 .labelNames("action")
-                .callback(
-                        sink ->
-                                collector.accept(
-                                        (action, count) -> sink.call((double) count, action)))
+                .callback(sink -> collector.accept((action, count) -> sink.call((double) count, action)))
                 .register(registry);
     }
 
-    private static void counter(
-            PrometheusRegistry registry, String name, String help, DoubleSupplier value) {
+    private static void counter(PrometheusRegistry registry, String name, String help, DoubleSupplier value) {
         CounterWithCallback.builder()
                 .name("etcd_debugging_store_" + name)
                 .help(help)

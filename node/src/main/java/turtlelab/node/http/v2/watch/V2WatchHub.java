@@ -25,8 +25,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
 
     private final Supplier<V2View> views;
     private final ConcurrentSkipListMap<WatcherKey, V2Watcher> registry =
-            new ConcurrentSkipListMap<>(
-                    Comparator.comparing(WatcherKey::path).thenComparingLong(WatcherKey::number));
+            new ConcurrentSkipListMap<>(Comparator.comparing(WatcherKey::path).thenComparingLong(WatcherKey::number));
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicInteger count = new AtomicInteger();
     private final LongAdder requests = new LongAdder();
@@ -83,7 +82,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
         for (var result : results) {
             switch (result) {
                 case Event event -> wake(event);
-                case V2Result.Expired(var events, _) -> events.forEach(this::wake);
+                case V2Result.Expired(var events, var _) -> events.forEach(this::wake);
                 case V2Result.Error _ -> {}
             }
         }

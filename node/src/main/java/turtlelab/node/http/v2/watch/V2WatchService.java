@@ -47,12 +47,11 @@ public final class V2WatchService implements AutoCloseable {
         V2Replies.indexHeaders(ctx::header, replica, view.index());
         ctx.status(200);
         var poll = LongPoll.begin(ctx, time);
-        ctx.future(
-                () -> {
-                    var watcher = hub.open(options, poll);
-                    var registration = disconnects.watch(poll.connection(), watcher::end);
-                    return poll.whenEnded().thenRun(registration::close);
-                });
+        ctx.future(() -> {
+            var watcher = hub.open(options, poll);
+            var registration = disconnects.watch(poll.connection(), watcher::end);
+            return poll.whenEnded().thenRun(registration::close);
+        });
     }
 
     @Override

@@ -43,8 +43,6 @@ public final class GoEscapes {
     }
 
     private static boolean isHex(String text, int at) {
-        return at < text.length()
-                && text.charAt(at) < 0x80
-                && Character.digit(text.charAt(at), 16) >= 0;
+        return at < text.length() && text.charAt(at) < 0x80 && Character.digit(text.charAt(at), 16) >= 0;
     }
 }

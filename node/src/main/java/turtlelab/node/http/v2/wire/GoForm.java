@@ -29,8 +29,7 @@ public final class GoForm {
     private @Nullable String failure;
 
     /** The parts of a request that carry parameters. */
-    public record Source(
-            boolean usesBody, @Nullable String contentType, InputStream body, String query) {}
+    public record Source(boolean usesBody, @Nullable String contentType, InputStream body, String query) {}
 
     private GoForm() {}
 
@@ -88,7 +87,10 @@ public final class GoForm {
             return start;
         }
         var rest = body.readNBytes(MAX_BODY + 1 - SHORT_BODY);
-        return ByteBuffer.allocate(start.length + rest.length).put(start).put(rest).array();
+        return ByteBuffer.allocate(start.length + rest.length)
+                .put(start)
+                .put(rest)
+                .array();
     }
 
     private void parse(String query) {

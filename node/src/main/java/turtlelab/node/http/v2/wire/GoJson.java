@@ -73,7 +73,9 @@ public final class GoJson {
     public GoJson field(String name, double value) {
         name(name);
         text.append(
-                value == 0 ? "0" : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString());
+                value == 0
+                        ? "0"
+                        : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString());
         return this;
     }
 
@@ -144,9 +146,7 @@ public final class GoJson {
             if (from < end) {
                 appendEscaped(value.charAt(from++));
             }
-            if (overflow != null
-                    && text.length() > PART_CHARS
-                    && !Character.isHighSurrogate(value.charAt(from - 1))) {
+            if (overflow != null && text.length() > PART_CHARS && !Character.isHighSurrogate(value.charAt(from - 1))) {
                 overflow.accept(text.toString());
                 text.setLength(0);
             }

@@ -9,15 +9,14 @@ import turtlelab.node.http.GoHttpErrors;
 
 /** A path and its allowed methods. Any other method gets 405. */
 public record HttpResource(String path, List<String> methods) {
-    private static final List<HandlerType> ALL =
-            List.of(
-                    HandlerType.GET,
-                    HandlerType.HEAD,
-                    HandlerType.POST,
-                    HandlerType.PUT,
-                    HandlerType.DELETE,
-                    HandlerType.PATCH,
-                    HandlerType.OPTIONS);
+    private static final List<HandlerType> ALL = List.of(
+            HandlerType.GET,
+            HandlerType.HEAD,
+            HandlerType.POST,
+            HandlerType.PUT,
+            HandlerType.DELETE,
+            HandlerType.PATCH,
+            HandlerType.OPTIONS);
 
     public static HttpResource of(String path, String... methods) {
         return new HttpResource(path, List.of(methods));

@@ -19,8 +19,7 @@ public record MediaType(String essence, Optional<String> failure) {
     private static final Pattern ESSENCE =
             Pattern.compile("(?<type>" + TOKEN + ")?(?<slash>/)?(?<subtype>" + TOKEN + ")?");
     private static final Pattern PARAMETER =
-            Pattern.compile(
-                    "\\s*;\\s*(?<name>" + TOKEN + ")\\s*=\\s*(" + TOKEN + "|\"(\\\\.|[^\"])*\")");
+            Pattern.compile("\\s*;\\s*(?<name>" + TOKEN + ")\\s*=\\s*(" + TOKEN + "|\"(\\\\.|[^\"])*\")");
 
     public static MediaType parse(String text) {
         int semicolon = text.indexOf(';');

@@ -10,8 +10,7 @@ public final class RaftFailures {
     public static String text(Reason reason) {
         return switch (reason) {
             case TIMED_OUT -> "etcdserver: request timed out";
-            case LEADER_LOST ->
-                    "etcdserver: request timed out, possibly due to previous leader failure";
+            case LEADER_LOST -> "etcdserver: request timed out, possibly due to previous leader failure";
         };
     }
 
@@ -22,8 +21,7 @@ public final class RaftFailures {
             case CHANGE_IN_PROGRESS -> "etcdserver: another membership change is under way";
             case NOT_LEADER -> "etcdserver: not leader";
             case BAD_TRANSFEREE -> "etcdserver: bad leader transferee";
-            case TRANSFER_TIMED_OUT ->
-                    "etcdserver: request timed out, leader transfer took too long";
+            case TRANSFER_TIMED_OUT -> "etcdserver: request timed out, leader transfer took too long";
             case REMOVED -> "etcdserver: this member was removed from the cluster";
             case STOPPED -> "etcdserver: server stopped";
         };

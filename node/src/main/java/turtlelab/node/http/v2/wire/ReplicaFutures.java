@@ -15,8 +15,7 @@ public final class ReplicaFutures {
 
     private ReplicaFutures() {}
 
-    public static <T> T awaitOr(CompletableFuture<T> future, Supplier<T> onTimeout)
-            throws InterruptedException {
+    public static <T> T awaitOr(CompletableFuture<T> future, Supplier<T> onTimeout) throws InterruptedException {
         try {
             return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

@@ -13,9 +13,7 @@ public final class V2Replies {
     private V2Replies() {}
 
     public static void json(Context ctx, int status, String body) {
-        ctx.status(status)
-                .header("Content-Type", "application/json")
-                .result(body.getBytes(StandardCharsets.UTF_8));
+        ctx.status(status).header("Content-Type", "application/json").result(body.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Rejects a request from a filter and skips the remaining handlers. */
@@ -26,8 +24,7 @@ public final class V2Replies {
     }
 
     /** Sets the cluster ID, index and term headers of a keys response. */
-    public static void indexHeaders(
-            BiConsumer<String, String> header, Replica replica, long index) {
+    public static void indexHeaders(BiConsumer<String, String> header, Replica replica, long index) {
         var status = replica.status();
         header.accept(CLUSTER_ID, replica.clusterId().hex());
         header.accept("X-Etcd-Index", Long.toString(index));

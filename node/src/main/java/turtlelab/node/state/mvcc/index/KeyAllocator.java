@@ -10,5 +10,6 @@ public interface KeyAllocator {
     KeyAllocator HEAP = _ -> null;
 
     /** A new slab of that size, usable from any thread; null if memory is exhausted. */
-    @Nullable MemorySegment allocate(int bytes);
+    @Nullable
+    MemorySegment allocate(int bytes);
 }

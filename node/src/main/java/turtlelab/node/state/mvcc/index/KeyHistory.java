@@ -21,8 +21,7 @@ public final class KeyHistory {
     private final long @Nullable [] older;
     private final int olderCount;
 
-    private KeyHistory(
-            long newest, Generation generation, long @Nullable [] older, int olderCount) {
+    private KeyHistory(long newest, Generation generation, long @Nullable [] older, int olderCount) {
         this.newest = newest;
         this.createRevision = generation.createRevision;
         this.version = generation.version;
@@ -102,8 +101,7 @@ public final class KeyHistory {
     /** Whether a compaction to a revision keeps a version that is at or before it. */
     public boolean keeps(long packed, long compacted) {
         return at(compacted) == packed
-                && !(PackedRevision.isDeletion(packed)
-                        && PackedRevision.mainOf(packed) < compacted);
+                && !(PackedRevision.isDeletion(packed) && PackedRevision.mainOf(packed) < compacted);
     }
 
     /** About how many bytes of the heap the older versions take. */

@@ -136,7 +136,9 @@ public final class KeyIndex {
         if (range.isOpen()) {
             return new Cursor(from, null);
         }
-        var to = range.isSingle() ? Arrays.copyOf(from, from.length + 1) : range.end().raw();
+        var to = range.isSingle()
+                ? Arrays.copyOf(from, from.length + 1)
+                : range.end().raw();
         return new Cursor(from, to);
     }
 

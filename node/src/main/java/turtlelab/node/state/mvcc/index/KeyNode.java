@@ -105,8 +105,7 @@ final class KeyNode {
     /** A leaf without a key, or an inner node without a child. */
     KeyNode without(int position) {
         var name = isLeaf() ? position : Math.max(0, position - 1);
-        return new KeyNode(
-                names.length == 0 ? names : removed(names, name), removed(slots, position));
+        return new KeyNode(names.length == 0 ? names : removed(names, name), removed(slots, position));
     }
 
     /** An inner node with two children in the place of one. */
@@ -119,8 +118,7 @@ final class KeyNode {
     /** Some neighbouring keys of a leaf, or children of an inner node. */
     KeyNode part(int from, int to) {
         var lastName = isLeaf() ? to : to - 1;
-        return new KeyNode(
-                Arrays.copyOfRange(names, from, lastName), Arrays.copyOfRange(slots, from, to));
+        return new KeyNode(Arrays.copyOfRange(names, from, lastName), Arrays.copyOfRange(slots, from, to));
     }
 
     /** The separator between {@code part(0, at)} and the rest. */

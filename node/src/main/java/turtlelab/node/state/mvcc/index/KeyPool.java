@@ -32,9 +32,7 @@ final class KeyPool {
 
     /** As {@link Arrays#compareUnsigned(byte[], byte[])}. */
     static int compare(Object key, byte[] other) {
-        return key instanceof byte[] bytes
-                ? Arrays.compareUnsigned(bytes, other)
-                : ((OffHeapKey) key).compareTo(other);
+        return key instanceof byte[] bytes ? Arrays.compareUnsigned(bytes, other) : ((OffHeapKey) key).compareTo(other);
     }
 
     /** Read-only: a short key is the index's own array. */
@@ -84,7 +82,8 @@ final class KeyPool {
     }
 
     /** A copy of the key in another slab if its own is sparse; otherwise null. */
-    @Nullable OffHeapKey moved(Object key) {
+    @Nullable
+    OffHeapKey moved(Object key) {
         return key instanceof OffHeapKey offHeap
                         && offHeap.slab() != open
                         && offHeap.slab().isSparse()

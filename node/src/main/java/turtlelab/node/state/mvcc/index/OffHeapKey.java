@@ -56,9 +56,7 @@ final class OffHeapKey {
     /** Where the two differ first, the shorter one's end included; -1 where they are equal. */
     private int mismatch(byte[] key) {
         var other = MemorySegment.ofArray(key);
-        return (int)
-                MemorySegment.mismatch(
-                        slab.memory(), from, (long) from + length, other, 0, key.length);
+        return (int) MemorySegment.mismatch(slab.memory(), from, (long) from + length, other, 0, key.length);
     }
 
     private byte at(int position) {

@@ -41,10 +41,7 @@ final class V2AccountCodec {
     }
 
     private static void add(
-            List<@Nullable List<String>> lists,
-            List<String> more,
-            String name,
-            @Nullable V2Permissions permissions) {
+            List<@Nullable List<String>> lists, List<String> more, String name, @Nullable V2Permissions permissions) {
         if (permissions != null) {
             more.add(name);
             lists.add(permissions.read());

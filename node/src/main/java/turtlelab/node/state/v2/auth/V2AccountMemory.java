@@ -15,11 +15,7 @@ final class V2AccountMemory {
     }
 
     static long of(V2Role role) {
-        return ACCOUNT_BYTES
-                + of(role.name())
-                + of(role.permissions())
-                + of(role.grant())
-                + of(role.revoke());
+        return ACCOUNT_BYTES + of(role.name()) + of(role.permissions()) + of(role.grant()) + of(role.revoke());
     }
 
     private static long of(@Nullable V2Permissions permissions) {

@@ -13,8 +13,8 @@ public sealed interface V2AuthCommand {
      *
      * @param hash null when no password was given, which is refused
      */
-    record CreateUser(String name, @Nullable String hash, @Nullable List<String> roles)
-            implements V2AuthCommand {}
+    record CreateUser(
+            String name, @Nullable String hash, @Nullable List<String> roles) implements V2AuthCommand {}
 
     /** A new user without roles, or another password for the one that exists. */
     record PutUser(String name, @Nullable String hash) implements V2AuthCommand {}
@@ -32,8 +32,10 @@ public sealed interface V2AuthCommand {
     record CreateRole(V2Role role) implements V2AuthCommand {}
 
     /** Changes permissions; a null {@code grant} or {@code revoke} means none. */
-    record ChangeRole(String name, @Nullable V2Permissions grant, @Nullable V2Permissions revoke)
-            implements V2AuthCommand {}
+    record ChangeRole(
+            String name,
+            @Nullable V2Permissions grant,
+            @Nullable V2Permissions revoke) implements V2AuthCommand {}
 
     record DeleteRole(String name) implements V2AuthCommand {}
 

@@ -33,21 +33,18 @@ public final class V2AuthStore {
     /** Loads the accounts from a store. */
     public V2AuthStore(V2Store store) {
         this.store = store;
-        store.forEach(
-                (key, value) -> {
-                    if (key.equals(ENABLED)) {
-                        enabled = !value.isEmpty();
-                    } else if (key.equals(PREPARED)) {
-                        prepared = true;
-                    } else {
-                        switch (V2AccountCodec.decode(value)) {
-                            case V2AccountCodec.Account.User(var user) ->
-                                    users.put(user.name(), user);
-                            case V2AccountCodec.Account.Role(var role) ->
-                                    roles.put(role.name(), role);
-                        }
-                    }
-                });
+        store.forEach((key, value) -> {
+            if (key.equals(ENABLED)) {
+                enabled = !value.isEmpty();
+            } else if (key.equals(PREPARED)) {
+                prepared = true;
+            } else {
+                switch (V2AccountCodec.decode(value)) {
+                    case V2AccountCodec.Account.User(var user) -> users.put(user.name(), user);
+                    case V2AccountCodec.Account.Role(var role) -> roles.put(role.name(), role);
+                }
+            }
+        });
         this.view = snapshot();
     }
 
@@ -61,24 +58,19 @@ public final class V2AuthStore {
     /** Applies or rejects a change. */
     public Applied apply(V2AuthCommand command) {
         steps = 0;
-        var result =
-                switch (command) {
-                    case V2AuthCommand.CreateUser(var name, var hash, var given) ->
-                            createUser(name, hash, given);
-                    case V2AuthCommand.PutUser(var name, var hash) ->
-                            users.containsKey(name)
-                                    ? changeUser(name, hash, List.of(), List.of())
-                                    : createUser(name, hash, null);
-                    case V2AuthCommand.ChangeUser(var name, var hash, var grant, var revoke) ->
-                            changeUser(name, hash, grant, revoke);
-                    case V2AuthCommand.DeleteUser(var name) -> deleteUser(name);
-                    case V2AuthCommand.CreateRole(var role) -> createRole(role);
-                    case V2AuthCommand.ChangeRole(var name, var grant, var revoke) ->
-                            changeRole(name, grant, revoke);
-                    case V2AuthCommand.DeleteRole(var name) -> deleteRole(name);
-                    case V2AuthCommand.Enable() -> enable();
-                    case V2AuthCommand.Disable() -> disable();
-                };
+        var result = switch (command) {
+            case V2AuthCommand.CreateUser(var name, var hash, var given) -> createUser(name, hash, given);
+            case V2AuthCommand.PutUser(var name, var hash) ->
+                users.containsKey(name) ? changeUser(name, hash, List.of(), List.of()) : createUser(name, hash, null);
+            case V2AuthCommand.ChangeUser(var name, var hash, var grant, var revoke) ->
+                changeUser(name, hash, grant, revoke);
+            case V2AuthCommand.DeleteUser(var name) -> deleteUser(name);
+            case V2AuthCommand.CreateRole(var role) -> createRole(role);
+            case V2AuthCommand.ChangeRole(var name, var grant, var revoke) -> changeRole(name, grant, revoke);
+            case V2AuthCommand.DeleteRole(var name) -> deleteRole(name);
+            case V2AuthCommand.Enable() -> enable();
+            case V2AuthCommand.Disable() -> disable();
+        };
         view = snapshot();
         return new Applied(result, steps);
     }
@@ -93,11 +85,9 @@ public final class V2AuthStore {
         return heapBytes;
     }
 
-    private V2AuthResult createUser(
-            String name, @Nullable String hash, @Nullable List<String> given) {
+    private V2AuthResult createUser(String name, @Nullable String hash, @Nullable List<String> given) {
         if (hash == null) {
-            return refused(
-                    Reason.INVALID, "Cannot create user " + name + " with an empty password");
+            return refused(Reason.INVALID, "Cannot create user " + name + " with an empty password");
         }
         prepare();
         if (users.containsKey(name)) {
@@ -107,8 +97,7 @@ public final class V2AuthStore {
         return put(name.equals(V2User.ROOT) ? user.withRoles(user.effectiveRoles()) : user, true);
     }
 
-    private V2AuthResult changeUser(
-            String name, @Nullable String hash, List<String> grant, List<String> revoke) {
+    private V2AuthResult changeUser(String name, @Nullable String hash, List<String> grant, List<String> revoke) {
         var old = users.get(name);
         if (old == null) {
             return refused(Reason.MISSING, "User " + name + " does not exist.");
@@ -117,21 +106,17 @@ public final class V2AuthStore {
         held.addAll(old.effectiveRoles());
         for (var role : grant) {
             if (!held.add(role)) {
-                return refused(
-                        Reason.CONFLICT, "Granting duplicate role " + role + " for user " + name);
+                return refused(Reason.CONFLICT, "Granting duplicate role " + role + " for user " + name);
             }
         }
         for (var role : revoke) {
             if (!held.remove(role)) {
-                return refused(
-                        Reason.CONFLICT, "Revoking ungranted role " + role + " for user " + name);
+                return refused(Reason.CONFLICT, "Revoking ungranted role " + role + " for user " + name);
             }
         }
         var changed = new V2User(name, hash == null ? old.hash() : hash, List.copyOf(held));
         if (changed.equals(old)) {
-            return refused(
-                    Reason.INVALID,
-                    "User not updated. Use grant/revoke/password to update the user.");
+            return refused(Reason.INVALID, "User not updated. Use grant/revoke/password to update the user.");
         }
         prepare();
         return put(changed, false);
@@ -168,8 +153,7 @@ public final class V2AuthStore {
         return put(role, true);
     }
 
-    private V2AuthResult changeRole(
-            String name, @Nullable V2Permissions grant, @Nullable V2Permissions revoke) {
+    private V2AuthResult changeRole(String name, @Nullable V2Permissions grant, @Nullable V2Permissions revoke) {
         if (name.equals(V2Role.ROOT)) {
             return rootIsImmutable();
         }
@@ -187,8 +171,7 @@ public final class V2AuthStore {
         }
         var changed = new V2Role(name, revoke == null ? permissions : permissions.without(revoke));
         if (changed.equals(old)) {
-            return refused(
-                    Reason.INVALID, "Role not updated. Use grant/revoke to update the role.");
+            return refused(Reason.INVALID, "Role not updated. Use grant/revoke to update the role.");
         }
         prepare();
         return put(changed, false);
@@ -247,9 +230,8 @@ public final class V2AuthStore {
     }
 
     private V2AuthView snapshot() {
-        heapBytes =
-                users.values().stream().mapToLong(V2AccountMemory::of).sum()
-                        + roles.values().stream().mapToLong(V2AccountMemory::of).sum();
+        heapBytes = users.values().stream().mapToLong(V2AccountMemory::of).sum()
+                + roles.values().stream().mapToLong(V2AccountMemory::of).sum();
         return new V2AuthView(
                 enabled,
                 Collections.unmodifiableSortedMap(new TreeMap<>(users)),

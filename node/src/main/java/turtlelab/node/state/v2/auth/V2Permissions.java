@@ -9,7 +9,8 @@ import turtlelab.node.state.v2.V2Path;
  * Key patterns for reading and writing: an exact key, or a prefix followed by {@code *}. A list
  * that was never set is null, which etcd distinguishes from empty.
  */
-public record V2Permissions(@Nullable List<String> read, @Nullable List<String> write) {
+public record V2Permissions(
+        @Nullable List<String> read, @Nullable List<String> write) {
     public static final V2Permissions NONE = new V2Permissions(null, null);
 
     static final V2Permissions ALL = new V2Permissions(List.of("/*"), List.of("/*"));
@@ -34,18 +35,19 @@ public record V2Permissions(@Nullable List<String> read, @Nullable List<String> 
     }
 
     V2Permissions and(V2Permissions granted) {
-        return new V2Permissions(
-                changed(read, granted.read, null), changed(write, granted.write, null));
+        return new V2Permissions(changed(read, granted.read, null), changed(write, granted.write, null));
     }
 
     V2Permissions without(V2Permissions revoked) {
-        return new V2Permissions(
-                changed(read, null, revoked.read), changed(write, null, revoked.write));
+        return new V2Permissions(changed(read, null, revoked.read), changed(write, null, revoked.write));
     }
 
     private static String duplicate(@Nullable List<String> held, @Nullable List<String> granted) {
         var seen = new TreeSet<>(orEmpty(held));
-        return orEmpty(granted).stream().filter(each -> !seen.add(each)).findFirst().orElse("");
+        return orEmpty(granted).stream()
+                .filter(each -> !seen.add(each))
+                .findFirst()
+                .orElse("");
     }
 
     private static List<String> changed(

@@ -31,15 +31,13 @@ public record V2Role(
 
     /** Whether a key is covered. */
     public boolean hasAccess(String key, boolean write) {
-        return name.equals(ROOT)
-                || patterns(write).stream().anyMatch(pattern -> covers(pattern, key));
+        return name.equals(ROOT) || patterns(write).stream().anyMatch(pattern -> covers(pattern, key));
     }
 
     /** Whether a key is covered with all below it. */
     public boolean hasRecursiveAccess(String key, boolean write) {
         return name.equals(ROOT)
-                || patterns(write).stream()
-                        .anyMatch(pattern -> pattern.endsWith("*") && covers(pattern, key));
+                || patterns(write).stream().anyMatch(pattern -> pattern.endsWith("*") && covers(pattern, key));
     }
 
     private List<String> patterns(boolean write) {
@@ -48,8 +46,6 @@ public record V2Role(
     }
 
     private static boolean covers(String pattern, String key) {
-        return pattern.endsWith("*")
-                ? key.startsWith(pattern.substring(0, pattern.length() - 1))
-                : key.equals(pattern);
+        return pattern.endsWith("*") ? key.startsWith(pattern.substring(0, pattern.length() - 1)) : key.equals(pattern);
     }
 }

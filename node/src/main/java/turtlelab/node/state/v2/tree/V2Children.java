@@ -22,13 +22,18 @@ final class V2Children implements Iterable<V2Children.Entry> {
 
     /** One name with its node, and the names before and after it. */
     record Entry(
-            String name, V2Node node, @Nullable Entry left, @Nullable Entry right, int height) {}
+            String name,
+            V2Node node,
+            @Nullable Entry left,
+            @Nullable Entry right,
+            int height) {}
 
     boolean isEmpty() {
         return root == null;
     }
 
-    @Nullable V2Node get(String name) {
+    @Nullable
+    V2Node get(String name) {
         var at = root;
         while (at != null) {
             int order = V2Path.ORDER.compare(name, at.name);
@@ -108,10 +113,7 @@ final class V2Children implements Iterable<V2Children.Entry> {
             var inner = right.left;
             return inner == null || height(right.right) >= height(inner)
                     ? join(right, join(at, left, inner), right.right)
-                    : join(
-                            inner,
-                            join(at, left, inner.left),
-                            join(right, inner.right, right.right));
+                    : join(inner, join(at, left, inner.left), join(right, inner.right, right.right));
         }
         return join(at, left, right);
     }

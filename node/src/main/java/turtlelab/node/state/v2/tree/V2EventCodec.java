@@ -17,16 +17,15 @@ import turtlelab.node.state.v2.V2Result.Node;
 /** The stored encoding of a v2 event: action, refresh, index, the node, and the previous node. */
 final class V2EventCodec {
     /** In the order of their numbers on disk, which never change. */
-    private static final List<V2Action> ACTIONS =
-            List.of(
-                    V2Action.GET,
-                    V2Action.SET,
-                    V2Action.CREATE,
-                    V2Action.UPDATE,
-                    V2Action.DELETE,
-                    V2Action.COMPARE_AND_SWAP,
-                    V2Action.COMPARE_AND_DELETE,
-                    V2Action.EXPIRE);
+    private static final List<V2Action> ACTIONS = List.of(
+            V2Action.GET,
+            V2Action.SET,
+            V2Action.CREATE,
+            V2Action.UPDATE,
+            V2Action.DELETE,
+            V2Action.COMPARE_AND_SWAP,
+            V2Action.COMPARE_AND_DELETE,
+            V2Action.EXPIRE);
 
     private V2EventCodec() {}
 

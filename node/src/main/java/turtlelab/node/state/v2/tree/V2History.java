@@ -38,10 +38,7 @@ public final class V2History {
     /** An index and what happened at it; null for what does not concern keys, such as members. */
     private record Slot(long index, @Nullable Event event, long bytes) {
         Slot(long index, @Nullable Event event) {
-            this(
-                    index,
-                    event,
-                    event == null ? 0 : bytesOf(event.node()) + bytesOf(event.previous()));
+            this(index, event, event == null ? 0 : bytesOf(event.node()) + bytesOf(event.previous()));
         }
 
         private static long bytesOf(@Nullable Node node) {
@@ -62,12 +59,11 @@ public final class V2History {
         var history = new V2History();
         history.newest = index;
         history.oldest = index + 1;
-        store.forEach(
-                (key, value) -> {
-                    long at = key.asByteBuffer().getLong();
-                    history.oldest = Math.min(history.oldest, at);
-                    history.put(new Slot(at, value.isEmpty() ? null : V2EventCodec.decode(value)));
-                });
+        store.forEach((key, value) -> {
+            long at = key.asByteBuffer().getLong();
+            history.oldest = Math.min(history.oldest, at);
+            history.put(new Slot(at, value.isEmpty() ? null : V2EventCodec.decode(value)));
+        });
         history.savedOldest = history.oldest;
         history.savedNewest = index;
         return history;
@@ -164,8 +160,7 @@ public final class V2History {
 
         private V2WatchResult cleared(long first, long requested) {
             var cause = "the requested history has been cleared [" + first + "/" + requested + "]";
-            return new V2WatchResult.Cleared(
-                    new V2Result.Error(V2Code.EVENT_CLEARED, cause, newest));
+            return new V2WatchResult.Cleared(new V2Result.Error(V2Code.EVENT_CLEARED, cause, newest));
         }
     }
 }

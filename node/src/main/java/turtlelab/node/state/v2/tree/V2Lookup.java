@@ -18,7 +18,7 @@ sealed interface V2Lookup {
         var names = V2Path.names(path);
         V2Node at = root;
         for (int i = 0; i < names.length; i++) {
-            if (!(at instanceof Directory(var children, _))) {
+            if (!(at instanceof Directory(var children, var _))) {
                 return new Blocked(V2Path.upTo(names, i));
             }
             var child = children.get(names[i]);

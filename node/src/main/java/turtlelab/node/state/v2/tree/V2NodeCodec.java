@@ -19,7 +19,7 @@ final class V2NodeCodec {
 
     static Bytes encode(V2Node node) {
         return switch (node) {
-            case Directory(_, var stamps) -> encode(DIRECTORY, stamps, Bytes.EMPTY);
+            case Directory(var _, var stamps) -> encode(DIRECTORY, stamps, Bytes.EMPTY);
             case File(var value, var stamps) -> encode(FILE, stamps, Bytes.utf8(value));
         };
     }

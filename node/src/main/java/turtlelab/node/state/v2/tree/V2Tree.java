@@ -55,14 +55,13 @@ public final class V2Tree {
      */
     public static V2Tree load(V2Store nodes, V2Store events) {
         var tree = new V2Tree();
-        nodes.forEach(
-                (key, value) -> {
-                    if (key.equals(INDEX)) {
-                        tree.index = Long.parseLong(value.utf8());
-                    } else {
-                        tree.place(key.utf8(), null, V2NodeCodec.decode(value));
-                    }
-                });
+        nodes.forEach((key, value) -> {
+            if (key.equals(INDEX)) {
+                tree.index = Long.parseLong(value.utf8());
+            } else {
+                tree.place(key.utf8(), null, V2NodeCodec.decode(value));
+            }
+        });
         tree.dirtyPaths.drain();
         tree.unsavedBytes = 0;
         tree.history = V2History.load(events, tree.index);
@@ -74,24 +73,21 @@ public final class V2Tree {
         if (V2Path.names(command.path()).length > MAX_LEVELS) {
             return error(V2Code.INVALID_FIELD, "more than " + MAX_LEVELS + " levels");
         }
-        var result =
-                switch (command) {
-                    case V2Command.Set(var path, var content) -> set(path, content);
-                    case V2Command.Create(var path, var content) -> create(path, content);
-                    case V2Command.CreateInOrder(var path, var content) ->
-                            create(V2Path.child(path, "%020d".formatted(index + 1)), content);
-                    case V2Command.Update(var path, var content) -> update(path, content);
-                    case V2Command.CompareAndSwap(var path, var condition, var content) ->
-                            compareAndSwap(path, condition, content);
-                    case V2Command.Delete(var path, var dir, var recursive) ->
-                            delete(path, dir, recursive);
-                    case V2Command.CompareAndDelete(var path, var condition) ->
-                            compareAndDelete(path, condition);
-                    case V2Command.Expire(_, var untilMillis) -> expire(untilMillis);
-                };
+        var result = switch (command) {
+            case V2Command.Set(var path, var content) -> set(path, content);
+            case V2Command.Create(var path, var content) -> create(path, content);
+            case V2Command.CreateInOrder(var path, var content) ->
+                create(V2Path.child(path, "%020d".formatted(index + 1)), content);
+            case V2Command.Update(var path, var content) -> update(path, content);
+            case V2Command.CompareAndSwap(var path, var condition, var content) ->
+                compareAndSwap(path, condition, content);
+            case V2Command.Delete(var path, var dir, var recursive) -> delete(path, dir, recursive);
+            case V2Command.CompareAndDelete(var path, var condition) -> compareAndDelete(path, condition);
+            case V2Command.Expire(var _, var untilMillis) -> expire(untilMillis);
+        };
         switch (result) {
             case Event event -> history.add(event);
-            case V2Result.Expired(var events, _) -> events.forEach(history::add);
+            case V2Result.Expired(var events, var _) -> events.forEach(history::add);
             case Error _ -> {}
         }
         counts.count(command, result);
@@ -173,9 +169,7 @@ public final class V2Tree {
         index++;
         var stamps = Stamps.createdAt(index, content.expiresAtMillis());
         V2Node made =
-                content.dir()
-                        ? new Directory(V2Children.EMPTY, stamps)
-                        : new File(valueOf(content, before), stamps);
+                content.dir() ? new Directory(V2Children.EMPTY, stamps) : new File(valueOf(content, before), stamps);
         place(path, before, made);
         return event(action, path, made, before, content.refresh());
     }
@@ -242,8 +236,8 @@ public final class V2Tree {
             case Missing(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
             case Found(Directory _) when !dir && !recursive -> error(V2Code.NOT_A_FILE, path);
-            case Found(Directory(var children, _)) when !recursive && !children.isEmpty() ->
-                    error(V2Code.DIRECTORY_NOT_EMPTY, path);
+            case Found(Directory(var children, var _))
+            when !recursive && !children.isEmpty() -> error(V2Code.DIRECTORY_NOT_EMPTY, path);
             case Found(var node) -> remove(V2Action.DELETE, path, node);
         };
     }
@@ -252,8 +246,7 @@ public final class V2Tree {
         return switch (V2Lookup.find(root, path)) {
             case Missing(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
-            case Found(Directory _) ->
-                    error(V2Code.NOT_A_FILE, path.equals(V2Path.ROOT) ? "" : path);
+            case Found(Directory _) -> error(V2Code.NOT_A_FILE, path.equals(V2Path.ROOT) ? "" : path);
             case Found(File file) -> {
                 var mismatch = mismatch(condition, file);
                 yield mismatch.isEmpty()
@@ -265,8 +258,7 @@ public final class V2Tree {
 
     private V2Result expire(long untilMillis) {
         var events = new ArrayList<Event>();
-        while (events.size() < V2Command.Expire.MAX_KEYS
-                && expiryQueue.nextMillis() <= untilMillis) {
+        while (events.size() < V2Command.Expire.MAX_KEYS && expiryQueue.nextMillis() <= untilMillis) {
             var path = expiryQueue.nextPath();
             if (!(V2Lookup.find(root, path) instanceof Found(var node))) {
                 throw new IllegalStateException("an expiration without a node: " + path);
@@ -282,9 +274,7 @@ public final class V2Tree {
         root = V2TreeEditor.without(root, path);
         var previous = V2TreeView.describe(path, before);
         var stamps = before.stamps();
-        var gone =
-                new V2Result.Node(
-                        path, null, before.isDirectory(), 0, null, index, stamps.createdIndex());
+        var gone = new V2Result.Node(path, null, before.isDirectory(), 0, null, index, stamps.createdIndex());
         return new Event(action, gone, previous, false, index);
     }
 
@@ -297,7 +287,7 @@ public final class V2Tree {
             expiryQueue.remove(branch.path, branch.node);
             dirtyPaths.changed(branch.path);
             nodeBytes -= bytesOf(branch.path, branch.node);
-            if (branch.node instanceof Directory(var children, _)) {
+            if (branch.node instanceof Directory(var children, var _)) {
                 for (var child : children) {
                     var below = V2Path.child(branch.path, child.name());
                     pending.push(new Branch(below, child.node()));
@@ -323,11 +313,10 @@ public final class V2Tree {
     }
 
     private static long bytesOf(String path, V2Node node) {
-        return V2Memory.ofNode(path, node instanceof File(var value, _) ? value : "");
+        return V2Memory.ofNode(path, node instanceof File(var value, var _) ? value : "");
     }
 
-    private Event event(
-            V2Action action, String path, V2Node node, @Nullable V2Node before, boolean refresh) {
+    private Event event(V2Action action, String path, V2Node node, @Nullable V2Node before, boolean refresh) {
         var previous = before == null ? null : V2TreeView.describe(path, before);
         return new Event(action, V2TreeView.describe(path, node), previous, refresh, index);
     }
@@ -341,7 +330,7 @@ public final class V2Tree {
     }
 
     private static String valueOf(Content content, @Nullable V2Node before) {
-        return content.refresh() && before instanceof File(var kept, _) ? kept : content.value();
+        return content.refresh() && before instanceof File(var kept, var _) ? kept : content.value();
     }
 
     private record Branch(String path, V2Node node) {}

@@ -14,12 +14,7 @@ final class V2TreeEditor {
      *
      * @param written receives those directories and the node
      */
-    static Directory with(
-            Directory root,
-            String path,
-            V2Node node,
-            long index,
-            BiConsumer<String, V2Node> written) {
+    static Directory with(Directory root, String path, V2Node node, long index, BiConsumer<String, V2Node> written) {
         var names = V2Path.names(path);
         var parents = new Directory[names.length];
         parents[0] = root;

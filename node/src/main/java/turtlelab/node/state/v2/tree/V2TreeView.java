@@ -18,23 +18,16 @@ import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.File;
 
 /** An immutable view of the tree at one index. */
-record V2TreeView(
-        Directory root,
-        long index,
-        long nextExpirationMillis,
-        V2Counts counts,
-        V2History.View history)
+record V2TreeView(Directory root, long index, long nextExpirationMillis, V2Counts counts, V2History.View history)
         implements V2View {
     @Override
     public V2Result get(String path, boolean recursive, boolean sorted) {
         return switch (V2Lookup.find(root, path)) {
-            case V2Lookup.Missing(var missing) ->
-                    new V2Result.Error(V2Code.KEY_NOT_FOUND, missing, index);
-            case V2Lookup.Blocked(var file) ->
-                    new V2Result.Error(V2Code.NOT_A_DIRECTORY, file, index);
+            case V2Lookup.Missing(var missing) -> new V2Result.Error(V2Code.KEY_NOT_FOUND, missing, index);
+            case V2Lookup.Blocked(var file) -> new V2Result.Error(V2Code.NOT_A_DIRECTORY, file, index);
             case V2Lookup.Found(File file) -> getEvent(describe(path, file));
             case V2Lookup.Found(Directory directory) ->
-                    getEvent(node(path, directory, new Listing(path, directory, recursive)));
+                getEvent(node(path, directory, new Listing(path, directory, recursive)));
         };
     }
 
@@ -104,12 +97,11 @@ record V2TreeView(
         }
     }
 
-    private static V2Result.Node node(
-            String path, V2Node node, @Nullable List<V2Result.Node> nodes) {
+    private static V2Result.Node node(String path, V2Node node, @Nullable List<V2Result.Node> nodes) {
         var stamps = node.stamps();
         return new V2Result.Node(
                 path.equals(V2Path.ROOT) ? "" : path,
-                node instanceof File(var value, _) ? value : null,
+                node instanceof File(var value, var _) ? value : null,
                 node.isDirectory(),
                 stamps.expiresAtMillis(),
                 nodes,

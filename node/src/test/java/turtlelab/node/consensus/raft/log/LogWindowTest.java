@@ -26,10 +26,8 @@ final class LogWindowTest {
     @Test
     void onlyTheNextEntryCanBeAppended() {
         var log = LogFixtures.of(1, 1);
-        assertThatThrownBy(() -> log.append(LogFixtures.entry(4, 1)))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> log.append(LogFixtures.entry(2, 1)))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> log.append(LogFixtures.entry(4, 1))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> log.append(LogFixtures.entry(2, 1))).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

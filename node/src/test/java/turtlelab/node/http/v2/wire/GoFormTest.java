@@ -36,21 +36,17 @@ class GoFormTest {
 
     @Test
     void aDamagedFormIsParsedOrRefused() {
-        var sample =
-                """
+        var sample = """
                 application/x-www-form-urlencoded; charset="utf-8"
                 value=a+%C3%A4%26&ttl=5
                 prevExist=true&dir
                 """;
-        ByteMutator.fuzz(
-                List.of(sample.getBytes(UTF_8)),
-                4_000,
-                bytes -> {
-                    var parts = (new String(bytes, ISO_8859_1) + "\n\n").split("\n", -1);
-                    var body = new ByteArrayInputStream(parts[1].getBytes(ISO_8859_1));
-                    return GoForm.read(new GoForm.Source(true, parts[0], body, parts[2]))
-                            .failure()
-                            .isEmpty();
-                });
+        ByteMutator.fuzz(List.of(sample.getBytes(UTF_8)), 4_000, bytes -> {
+            var parts = (new String(bytes, ISO_8859_1) + "\n\n").split("\n", -1);
+            var body = new ByteArrayInputStream(parts[1].getBytes(ISO_8859_1));
+            return GoForm.read(new GoForm.Source(true, parts[0], body, parts[2]))
+                    .failure()
+                    .isEmpty();
+        });
     }
 }

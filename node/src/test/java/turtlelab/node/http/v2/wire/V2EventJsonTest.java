@@ -22,12 +22,11 @@ class V2EventJsonTest {
         var file = new Node("/a/b", "1", false, NOW.toEpochMilli() + 5_000, null, 7, 6);
         var directory = new Node("/a", null, true, 0, List.of(file), 5, 5);
         assertThat(V2EventJson.of(event(directory, null), NOW))
-                .isEqualTo(
-                        "{\"action\":\"get\",\"node\":{\"key\":\"/a\",\"dir\":true,\"nodes\":["
-                                + "{\"key\":\"/a/b\",\"value\":\"1\","
-                                + "\"expiration\":\"2026-11-20T17:00:05Z\",\"ttl\":5,"
-                                + "\"modifiedIndex\":7,\"createdIndex\":6}],"
-                                + "\"modifiedIndex\":5,\"createdIndex\":5}}\n");
+                .isEqualTo("{\"action\":\"get\",\"node\":{\"key\":\"/a\",\"dir\":true,\"nodes\":["
+                        + "{\"key\":\"/a/b\",\"value\":\"1\","
+                        + "\"expiration\":\"2026-11-20T17:00:05Z\",\"ttl\":5,"
+                        + "\"modifiedIndex\":7,\"createdIndex\":6}],"
+                        + "\"modifiedIndex\":5,\"createdIndex\":5}}\n");
     }
 
     @Test
@@ -41,8 +40,7 @@ class V2EventJsonTest {
     @Test
     void prevNodeComesAfterNode() {
         var node = new Node("/a", "", false, 0, null, 1, 1);
-        assertThat(V2EventJson.of(event(node, node), NOW))
-                .contains("},\"prevNode\":{\"key\":\"/a\"");
+        assertThat(V2EventJson.of(event(node, node), NOW)).contains("},\"prevNode\":{\"key\":\"/a\"");
     }
 
     @ParameterizedTest

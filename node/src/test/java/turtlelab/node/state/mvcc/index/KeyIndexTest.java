@@ -27,8 +27,7 @@ class KeyIndexTest {
     private static final int ROUNDS = ThoroughMode.times(40, 300);
     private static final int APART = 200;
     private static final long SLAB = 256 * 1024;
-    private static final KeyHistory START =
-            KeyHistory.startingWith(2, KeyHistory.Generation.DELETED);
+    private static final KeyHistory START = KeyHistory.startingWith(2, KeyHistory.Generation.DELETED);
 
     private static final String LONG = "l".repeat(KeyPool.LONG_KEY_BYTES);
 
@@ -76,8 +75,7 @@ class KeyIndexTest {
         }
         assertThat(index.memory().heapBytes()).isLessThan(10_000 * 120);
         assertThat(index.memory().offHeapBytes())
-                .isBetween(
-                        10_000L * 4 * KeyPool.LONG_KEY_BYTES, 10_000L * 5 * KeyPool.LONG_KEY_BYTES);
+                .isBetween(10_000L * 4 * KeyPool.LONG_KEY_BYTES, 10_000L * 5 * KeyPool.LONG_KEY_BYTES);
     }
 
     @Test
@@ -149,12 +147,8 @@ class KeyIndexTest {
     @Test
     void ascendingAndDescendingKeysAreAllThere() {
         for (int i = 0; i < 20_000; i++) {
-            index.put(
-                    key(100_000 + i).raw(),
-                    KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
-            index.put(
-                    key(100_000 - i).raw(),
-                    KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
+            index.put(key(100_000 + i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
+            index.put(key(100_000 - i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
         }
         var count = 0;
         for (var cursor = index.after(null); cursor.next(); ) {
@@ -169,24 +163,19 @@ class KeyIndexTest {
     void aConcurrentReaderSeesEveryRemainingKeyOnce(boolean isLong) throws Exception {
         var start = isLong ? LONG : "";
         for (int i = 0; i < 2000; i += APART) {
-            index.put(
-                    key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
+            index.put(key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
         }
         var rounds = new AtomicInteger();
         try (var threads = Executors.newSingleThreadExecutor()) {
-            var reader =
-                    threads.submit(
-                            () -> {
-                                while (rounds.get() < ROUNDS) {
-                                    assertKeysThatStay();
-                                }
-                                return true;
-                            });
+            var reader = threads.submit(() -> {
+                while (rounds.get() < ROUNDS) {
+                    assertKeysThatStay();
+                }
+                return true;
+            });
             while (rounds.incrementAndGet() < ROUNDS) {
                 for (int i = 1; i < 2000; i += i % APART == APART - 1 ? 2 : 1) {
-                    index.put(
-                            key(start, i).raw(),
-                            KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
+                    index.put(key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
                 }
                 for (int i = 1; i < 2000; i += i % APART == APART - 1 ? 2 : 1) {
                     index.remove(key(start, i).raw());
@@ -212,21 +201,17 @@ class KeyIndexTest {
         assertThat(expected).isEqualTo(2000);
     }
 
-    private static void assertSame(
-            KeyIndex index, NavigableMap<Bytes, KeyHistory> model, Bytes one, Bytes other) {
+    private static void assertSame(KeyIndex index, NavigableMap<Bytes, KeyHistory> model, Bytes one, Bytes other) {
         assertWalk(index.after(null), model);
         assertWalk(index.after(one.raw()), model.tailMap(one, false));
         assertWalk(index.in(new KeyRange(one, Bytes.utf8("\0"))), model.tailMap(one, true));
         var single = model.subMap(one, true, one, true);
         assertWalk(index.in(KeyRange.single(one)), single);
         var range = new KeyRange(one, other);
-        assertWalk(
-                index.in(range),
-                one.compareTo(other) < 0 ? model.subMap(one, true, other, false) : new TreeMap<>());
+        assertWalk(index.in(range), one.compareTo(other) < 0 ? model.subMap(one, true, other, false) : new TreeMap<>());
     }
 
-    private static void assertWalk(
-            KeyIndex.Cursor cursor, NavigableMap<Bytes, KeyHistory> expected) {
+    private static void assertWalk(KeyIndex.Cursor cursor, NavigableMap<Bytes, KeyHistory> expected) {
         var keys = new ArrayList<Bytes>();
         var histories = new ArrayList<KeyHistory>();
         while (cursor.next()) {

@@ -53,8 +53,7 @@ class V2AuthStoreTest {
     void rootHasItsRoleAndOthersHaveNone() {
         assertThat(apply(new PutUser("root", "#")))
                 .isEqualTo(new OfUser(new V2User("root", "#", List.of("root")), true));
-        assertThat(apply(new PutUser("ann", "#")))
-                .isEqualTo(new OfUser(new V2User("ann", "#", null), true));
+        assertThat(apply(new PutUser("ann", "#"))).isEqualTo(new OfUser(new V2User("ann", "#", null), true));
         assertThat(apply(new CreateUser("bob", "#", List.of("r"))))
                 .isEqualTo(new OfUser(new V2User("bob", "#", List.of("r")), true));
     }
@@ -62,8 +61,7 @@ class V2AuthStoreTest {
     @Test
     void aUserWithoutPasswordIsRefusedAndOneThatExistsToo() {
         assertThat(apply(new CreateUser("ann", null, null)))
-                .isEqualTo(
-                        refused(Reason.INVALID, "Cannot create user ann with an empty password"));
+                .isEqualTo(refused(Reason.INVALID, "Cannot create user ann with an empty password"));
         apply(new PutUser("ann", "#"));
         assertThat(apply(new CreateUser("ann", "#", null)))
                 .isEqualTo(refused(Reason.CONFLICT, "User ann already exists."));
@@ -81,10 +79,7 @@ class V2AuthStoreTest {
         assertThat(apply(new ChangeUser("ann", null, List.of(), List.of("c"))))
                 .isEqualTo(refused(Reason.CONFLICT, "Revoking ungranted role c for user ann"));
         assertThat(apply(new ChangeUser("ann", null, List.of(), List.of())))
-                .isEqualTo(
-                        refused(
-                                Reason.INVALID,
-                                "User not updated. Use grant/revoke/password to update the user."));
+                .isEqualTo(refused(Reason.INVALID, "User not updated. Use grant/revoke/password to update the user."));
         assertThat(apply(new ChangeUser("eve", null, List.of("a"), List.of())))
                 .isEqualTo(refused(Reason.MISSING, "User eve does not exist."));
         assertThat(apply(new ChangeUser("ann", "new", List.of("c"), List.of("a"))))
@@ -96,20 +91,17 @@ class V2AuthStoreTest {
         apply(new PutUser("root", "#"));
         apply(new Enable());
         assertThat(apply(new DeleteUser("root")))
-                .isEqualTo(
-                        refused(
-                                Reason.FORBIDDEN,
-                                "Cannot delete root user while auth is enabled."));
+                .isEqualTo(refused(Reason.FORBIDDEN, "Cannot delete root user while auth is enabled."));
         apply(new Disable());
         assertThat(apply(new DeleteUser("root"))).isEqualTo(new Done());
-        assertThat(apply(new DeleteUser("root")))
-                .isEqualTo(refused(Reason.MISSING, "User root does not exist"));
+        assertThat(apply(new DeleteUser("root"))).isEqualTo(refused(Reason.MISSING, "User root does not exist"));
     }
 
     @Test
     void theRoleRootNeverChanges() {
         var reason = refused(Reason.FORBIDDEN, "Cannot modify role root: is root role.");
-        assertThat(apply(new CreateRole(new V2Role("root", V2Permissions.NONE)))).isEqualTo(reason);
+        assertThat(apply(new CreateRole(new V2Role("root", V2Permissions.NONE))))
+                .isEqualTo(reason);
         assertThat(apply(new ChangeRole("root", reading("/a"), null))).isEqualTo(reason);
         assertThat(apply(new DeleteRole("root"))).isEqualTo(reason);
     }
@@ -118,32 +110,25 @@ class V2AuthStoreTest {
     void permissionsAreGrantedOnceAndRevokedInSilence() {
         var role = new V2Role("r", reading("/a"));
         assertThat(apply(new CreateRole(role))).isEqualTo(new OfRole(role, true));
-        assertThat(apply(new CreateRole(role)))
-                .isEqualTo(refused(Reason.CONFLICT, "Role r already exists."));
+        assertThat(apply(new CreateRole(role))).isEqualTo(refused(Reason.CONFLICT, "Role r already exists."));
         assertThat(apply(new ChangeRole("r", reading("/a"), null)))
                 .isEqualTo(refused(Reason.CONFLICT, "Granting duplicate read permission /a"));
         apply(new ChangeRole("r", reading("/a2"), null));
         assertThat(apply(new ChangeRole("r", null, reading("/z"))))
-                .isEqualTo(
-                        refused(
-                                Reason.INVALID,
-                                "Role not updated. Use grant/revoke to update the role."));
+                .isEqualTo(refused(Reason.INVALID, "Role not updated. Use grant/revoke to update the role."));
         var both = new V2Permissions(List.of("/a2", "/b"), List.of());
         assertThat(apply(new ChangeRole("r", reading("/b"), reading("/a"))))
                 .isEqualTo(new OfRole(new V2Role("r", both), false));
-        assertThat(apply(new ChangeRole("x", null, null)))
-                .isEqualTo(refused(Reason.MISSING, "Role x does not exist."));
+        assertThat(apply(new ChangeRole("x", null, null))).isEqualTo(refused(Reason.MISSING, "Role x does not exist."));
         assertThat(apply(new DeleteRole("r"))).isEqualTo(new Done());
-        assertThat(apply(new DeleteRole("r")))
-                .isEqualTo(refused(Reason.MISSING, "Role r doesn't exist."));
+        assertThat(apply(new DeleteRole("r"))).isEqualTo(refused(Reason.MISSING, "Role r doesn't exist."));
     }
 
     @Test
     void grantListsFromCreationAreReturnedUntilTheNextChange() {
         var role = new V2Role("r", reading("/a"), V2Permissions.NONE, null);
         assertThat(apply(new CreateRole(role))).isEqualTo(new OfRole(role, true));
-        var changed =
-                new OfRole(new V2Role("r", new V2Permissions(List.of("/a"), List.of())), false);
+        var changed = new OfRole(new V2Role("r", new V2Permissions(List.of("/a"), List.of())), false);
         assertThat(apply(new ChangeRole("r", null, reading("/b")))).isEqualTo(changed);
     }
 

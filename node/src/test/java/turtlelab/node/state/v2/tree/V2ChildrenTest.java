@@ -16,9 +16,7 @@ class V2ChildrenTest {
         for (var name : new String[] {"😀", "b", "\uffee", "a", "ab", "é"}) {
             children = children.with(name, file(name));
         }
-        assertThat(children)
-                .extracting(V2Children.Entry::name)
-                .containsExactly("a", "ab", "b", "é", "\uffee", "😀");
+        assertThat(children).extracting(V2Children.Entry::name).containsExactly("a", "ab", "b", "é", "\uffee", "😀");
     }
 
     @Test

@@ -43,15 +43,11 @@ class V2HistoryTest {
             }
         }
         assertThat(found("/", true, 105)).isEqualTo(105);
-        assertThat(next("/none", false, 104))
-                .isInstanceOfSatisfying(
-                        V2WatchResult.Cleared.class,
-                        cleared -> {
-                            assertThat(cleared.error().code()).isEqualTo(V2Code.EVENT_CLEARED);
-                            assertThat(cleared.error().index()).isEqualTo(1104);
-                            assertThat(cleared.error().cause())
-                                    .isEqualTo("the requested history has been cleared [105/104]");
-                        });
+        assertThat(next("/none", false, 104)).isInstanceOfSatisfying(V2WatchResult.Cleared.class, cleared -> {
+            assertThat(cleared.error().code()).isEqualTo(V2Code.EVENT_CLEARED);
+            assertThat(cleared.error().index()).isEqualTo(1104);
+            assertThat(cleared.error().cause()).isEqualTo("the requested history has been cleared [105/104]");
+        });
     }
 
     @Test
@@ -61,8 +57,7 @@ class V2HistoryTest {
         for (int i = 0; i < V2History.MAX_EVENTS; i++) {
             set("/b", "2");
         }
-        assertThat(moment.next(new V2WatchFilter("/a", false), 1))
-                .isInstanceOf(V2WatchResult.Cleared.class);
+        assertThat(moment.next(new V2WatchFilter("/a", false), 1)).isInstanceOf(V2WatchResult.Cleared.class);
     }
 
     @Test
@@ -71,8 +66,7 @@ class V2HistoryTest {
         set("/a", large);
         var moment = tree.view();
         set("/b", large);
-        assertThat(moment.next(new V2WatchFilter("/a", false), 1))
-                .isInstanceOf(V2WatchResult.Cleared.class);
+        assertThat(moment.next(new V2WatchFilter("/a", false), 1)).isInstanceOf(V2WatchResult.Cleared.class);
     }
 
     @Test
@@ -93,9 +87,8 @@ class V2HistoryTest {
     @Test
     void aRefreshNotifiesNoWatcher() {
         set("/a", "1");
-        tree.apply(
-                new V2Command.Set(
-                        "/a", Content.file("").expiringAt(1_000_000_000_000L).refreshing()));
+        tree.apply(new V2Command.Set(
+                "/a", Content.file("").expiringAt(1_000_000_000_000L).refreshing()));
         assertThat(next("/a", false, 2)).isEqualTo(new V2WatchResult.UpToDate(2));
     }
 
@@ -156,6 +149,9 @@ class V2HistoryTest {
     }
 
     private long found(String path, boolean recursive, long from) {
-        return ((V2WatchResult.Found) next(path, recursive, from)).event().node().modifiedIndex();
+        return ((V2WatchResult.Found) next(path, recursive, from))
+                .event()
+                .node()
+                .modifiedIndex();
     }
 }

@@ -117,7 +117,7 @@ class V2TreeModelTest {
 
         boolean apply(V2Command command) {
             var path = command.path();
-            if (command instanceof V2Command.Expire(_, var until)) {
+            if (command instanceof V2Command.Expire(var _, var until)) {
                 return expire(until);
             }
             if (blocked(path)) {
@@ -125,26 +125,21 @@ class V2TreeModelTest {
             }
             var there = entries.get(path);
             return switch (command) {
-                case V2Command.Set(_, var content) -> !isDir(there) && write(path, content);
-                case V2Command.Create(_, var content) -> there == null && write(path, content);
-                case V2Command.Update(_, var content) -> update(path, there, content);
-                case V2Command.CompareAndSwap(_, var condition, var content) ->
-                        holds(there, condition) && update(path, there, content);
-                case V2Command.CompareAndDelete(_, var condition) ->
-                        holds(there, condition) && remove(path);
-                case V2Command.Delete(_, var dir, var recursive) ->
-                        there != null
-                                && (!isDir(there) || recursive || (dir && !hasChildren(path)))
-                                && remove(path);
+                case V2Command.Set(var _, var content) -> !isDir(there) && write(path, content);
+                case V2Command.Create(var _, var content) -> there == null && write(path, content);
+                case V2Command.Update(var _, var content) -> update(path, there, content);
+                case V2Command.CompareAndSwap(var _, var condition, var content) ->
+                    holds(there, condition) && update(path, there, content);
+                case V2Command.CompareAndDelete(var _, var condition) -> holds(there, condition) && remove(path);
+                case V2Command.Delete(var _, var dir, var recursive) ->
+                    there != null && (!isDir(there) || recursive || (dir && !hasChildren(path))) && remove(path);
                 case V2Command.CreateInOrder _, V2Command.Expire _ ->
-                        throw new IllegalArgumentException("not drawn here");
+                    throw new IllegalArgumentException("not drawn here");
             };
         }
 
         private boolean blocked(String path) {
-            return parents(path).stream()
-                    .map(entries::get)
-                    .anyMatch(there -> there != null && !isDir(there));
+            return parents(path).stream().map(entries::get).anyMatch(there -> there != null && !isDir(there));
         }
 
         private static List<String> parents(String path) {

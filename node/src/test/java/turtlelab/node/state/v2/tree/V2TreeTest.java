@@ -50,7 +50,10 @@ class V2TreeTest {
     @Test
     void aDirectoryCanReplaceAFileButNothingReplacesADirectory() {
         set("/a", "1");
-        assertThat(((Event) tree.apply(new Set("/a", Content.directory()))).node().dir()).isTrue();
+        assertThat(((Event) tree.apply(new Set("/a", Content.directory())))
+                        .node()
+                        .dir())
+                .isTrue();
         refused(new Set("/a", Content.directory()), V2Code.NOT_A_FILE, "/a");
         refused(new Set("/a", Content.file("x")), V2Code.NOT_A_FILE, "/a");
     }
@@ -58,8 +61,7 @@ class V2TreeTest {
     @Test
     void theFirstMissingElementIsTheCauseOfAMiss() {
         set("/a/b", "1");
-        assertThat(tree.view().get("/a/x/y", false, false))
-                .isEqualTo(new Error(V2Code.KEY_NOT_FOUND, "/a/x", 1));
+        assertThat(tree.view().get("/a/x/y", false, false)).isEqualTo(new Error(V2Code.KEY_NOT_FOUND, "/a/x", 1));
         refused(new Delete("/x/y/z", false, true), V2Code.KEY_NOT_FOUND, "/x");
     }
 
@@ -67,8 +69,7 @@ class V2TreeTest {
     void aFileOnTheWayIsNotADirectory() {
         set("/f", "1");
         var content = Content.file("x");
-        assertThat(tree.view().get("/f/g/h", false, false))
-                .isEqualTo(new Error(V2Code.NOT_A_DIRECTORY, "/f", 1));
+        assertThat(tree.view().get("/f/g/h", false, false)).isEqualTo(new Error(V2Code.NOT_A_DIRECTORY, "/f", 1));
         refused(new Set("/f/g", content), V2Code.NOT_A_DIRECTORY, "/f");
         refused(new Create("/f/g", content), V2Code.NOT_A_DIRECTORY, "/f");
         refused(new CreateInOrder("/f", content), V2Code.NOT_A_DIRECTORY, "/f");
@@ -86,8 +87,7 @@ class V2TreeTest {
         refused(new CompareAndSwap("/", condition, content), V2Code.ROOT_READ_ONLY, "/");
         refused(new Delete("/", true, true), V2Code.ROOT_READ_ONLY, "/");
         refused(new CompareAndDelete("/", condition), V2Code.NOT_A_FILE, "");
-        assertThat(changed(new CreateInOrder("/", content)).node().key())
-                .isEqualTo("/00000000000000000001");
+        assertThat(changed(new CreateInOrder("/", content)).node().key()).isEqualTo("/00000000000000000001");
     }
 
     @Test
@@ -182,10 +182,7 @@ class V2TreeTest {
     @Test
     void aCompareAndDeleteDeletesOnlyOnAMatch() {
         set("/a", "1");
-        refused(
-                new CompareAndDelete("/a", new Condition("2", 0)),
-                V2Code.COMPARE_FAILED,
-                "[2 != 1]");
+        refused(new CompareAndDelete("/a", new Condition("2", 0)), V2Code.COMPARE_FAILED, "[2 != 1]");
         var event = changed(new CompareAndDelete("/a", new Condition("1", 1)));
         assertThat(event.action()).isEqualTo(V2Action.COMPARE_AND_DELETE);
     }
@@ -200,9 +197,7 @@ class V2TreeTest {
 
         var expired = (V2Result.Expired) tree.apply(new Expire(200));
 
-        assertThat(expired.events())
-                .extracting(event -> event.node().key())
-                .containsExactly("/soon", "/dir/x", "/dir");
+        assertThat(expired.events()).extracting(event -> event.node().key()).containsExactly("/soon", "/dir/x", "/dir");
         assertThat(expired.events().getFirst().previous().value()).isEqualTo("2");
         assertThat(expired.index()).isEqualTo(7);
         assertThat(tree.view().nextExpirationMillis()).isEqualTo(300);
@@ -262,10 +257,7 @@ class V2TreeTest {
     void aKeyHasABoundedNumberOfLevels() {
         var deep = "/a".repeat(V2Tree.MAX_LEVELS);
         set(deep, "1");
-        refused(
-                new Set(deep + "/b", Content.file("")),
-                V2Code.INVALID_FIELD,
-                "more than 1000 levels");
+        refused(new Set(deep + "/b", Content.file("")), V2Code.INVALID_FIELD, "more than 1000 levels");
         assertThat(tree.view().get("/", true, true)).isInstanceOf(Event.class);
         tree.view().hash();
     }
