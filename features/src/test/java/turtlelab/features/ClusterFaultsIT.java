@@ -167,7 +167,7 @@ class ClusterFaultsIT {
         lab.export("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
         lab.export("ETCDCTL_API", "2");
         lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync set colour red");
-        assertThat(lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync watch colour" + " --after-index 1"))
+        assertThat(lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync watch colour --after-index 1"))
                 .contains("red");
         lab.export("ETCDCTL_API", "3");
         lab.succeed("ctl user add root:secret");

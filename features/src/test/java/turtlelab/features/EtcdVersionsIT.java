@@ -62,9 +62,8 @@ class EtcdVersionsIT {
             assertThat(lab.succeed("status")).containsPattern("3.5.\\d+ on turtle1, turtle2, turtle3, turtle4");
             assertThat(lab.succeed("view --json --for 3s")).contains("turtle4", "leader");
             assertThat(lab.succeed("ctl downgrade validate 3.4")).contains("success, cluster version 3.5");
-            assertThat(lab.succeed("join --dry-run --join-strategy add --name n5 --seeds"
-                            + " https://127.46.2.2:2379 --initial-advertise-peer-urls"
-                            + " https://127.46.2.9:2380"))
+            assertThat(lab.succeed("join --dry-run --join-strategy add --name n5 --seeds https://127.46.2.2:2379"
+                            + " --initial-advertise-peer-urls https://127.46.2.9:2380"))
                     .contains("existing", "turtle4=https://");
             lab.succeed("certs revoke root");
             assertThat(lab.run("ctl get a").exitCode()).isNotZero();

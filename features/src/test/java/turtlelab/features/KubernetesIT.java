@@ -100,15 +100,15 @@ class KubernetesIT {
         new SplittableRandom(46).nextBytes(bytes);
         var secret = Map.of("metadata", Map.of("generateName", "s"), "data", Map.of("f", bytes));
         Files.writeString(folder.resolve("secret.json"), Json.write(secret));
-        lab.script("for i in $(seq 200); do kubectl create --raw /api/v1/namespaces/default/secrets -f"
-                + " secret.json >/dev/null; done");
+        lab.script("for i in $(seq 200);"
+                + " do kubectl create --raw /api/v1/namespaces/default/secrets -f secret.json >/dev/null; done");
 
         lab.succeed("kube down");
         lab.succeed("kube up --timeout 140");
 
         assertThat(lab.script("kubectl get secrets --no-headers")).hasLineCount(200);
         for (var client : List.of("etcdctl --endpoints 127.46.1.2:2379", "labctl ctl")) {
-            var size = lab.script(client + " --command-timeout 60s get --prefix /registry/secrets/ | wc" + " -c");
+            var size = lab.script(client + " --command-timeout 60s get --prefix /registry/secrets/ | wc -c");
             assertThat(Long.parseLong(size.strip())).isGreaterThan(200_000_000);
         }
         lab.succeed("status");
@@ -125,8 +125,7 @@ class KubernetesIT {
         lab.succeed("up");
         await("labctl status | grep 'kube-apiserver: ready'");
 
-        lab.script(
-                "labctl ctl --endpoints 127.46.1.2:2379 snapshot save backup.db; kubectl create" + " configmap lost");
+        lab.script("labctl ctl --endpoints 127.46.1.2:2379 snapshot save backup.db; kubectl create configmap lost");
         lab.script("""
                 labctl stop
                 for conf in .lab/turtle?/turtled.conf; do
@@ -171,8 +170,8 @@ class KubernetesIT {
     @Test
     void kubeadmAcceptsTheLabAsExternalEtcd() throws Exception {
         configureKubeadm("1.34", "{external: {endpoints: ['http://127.46.1.2:2379']}}");
-        var preflight = "KUBEADM_INIT_DRYRUN_DIR=$PWD kubeadm init phase preflight -v1 --dry-run --config"
-                + " kubeadm.yaml --ignore-preflight-errors all";
+        var preflight = "KUBEADM_INIT_DRYRUN_DIR=$PWD kubeadm init phase preflight -v1 --dry-run --config kubeadm.yaml"
+                + " --ignore-preflight-errors all";
         lab.succeed("up");
         assertThat(lab.script(preflight))
                 .contains("validating the external etcd version")
@@ -187,10 +186,9 @@ class KubernetesIT {
     void turtledRunsWithTheFlagsAndProbesOfKubeadmsManifest(String version) throws Exception {
         configureKubeadm(version, "{local: {dataDir: %s/data}}".formatted(folder));
         lab.export("KUBEADM_INIT_DRYRUN_DIR", folder.toString());
-        var manifest = lab.script("echo \"certificatesDir: $PWD/pki\" >>kubeadm.yaml; for it in ca"
-                        + " server peer; do kubeadm init phase certs etcd-$it --config"
-                        + " kubeadm.yaml; done; kubeadm init phase etcd local --dry-run"
-                        + " --config kubeadm.yaml")
+        var manifest = lab.script("echo \"certificatesDir: $PWD/pki\" >>kubeadm.yaml;"
+                        + " for it in ca server peer; do kubeadm init phase certs etcd-$it --config kubeadm.yaml; done;"
+                        + " kubeadm init phase etcd local --dry-run --config kubeadm.yaml")
                 .replace("192.0.2.1", "127.46.1.2")
                 .replace("127.0.0.1", "127.46.1.3");
         var flags = Pattern.compile("- (--\\S+)")

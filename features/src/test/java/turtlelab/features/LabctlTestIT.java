@@ -74,8 +74,7 @@ class LabctlTestIT {
 
     @Test
     void theRunningLabKeepsItsDataAndItsOwnFaults() throws Exception {
-        lab.script(
-                "labctl up; labctl ctl --command-timeout 60s put colour red; labctl fault add delay" + " turtle1 1ms");
+        lab.script("labctl up; labctl ctl --command-timeout 60s put colour red; labctl fault add delay turtle1 1ms");
         var command = command("""
                         Scenario: Overwrites a key
                           Given a healthy lab
@@ -120,7 +119,7 @@ class LabctlTestIT {
     @ValueSource(strings = {"", "--tls", "--engine etcd", "--engine etcd --tls"})
     @NeedsProgram("python3")
     void theSchedulerStepsDownOnlyWithItsFix(String options) throws Exception {
-        var run = ("cd %s/%%s; labctl test --strict --no-html --report" + " $OLDPWD/report %s ../election.feature")
+        var run = "cd %s/%%s; labctl test --strict --no-html --report $OLDPWD/report %s ../election.feature"
                 .formatted(Path.of("examples/election").toAbsolutePath(), options);
 
         assertThat(lab.script(run.formatted("fixed"))).contains("1 passed");

@@ -26,7 +26,7 @@ class SplitClusterIT {
 
     private static final String NETWORK = "127.0.98";
     private static final String RESTORE =
-            "rm -r .lab/turtle%1$d/data; labctl etcdutl snapshot restore s.db --data-dir" + " .lab/turtle%1$d/data";
+            "rm -r .lab/turtle%1$d/data; labctl etcdutl snapshot restore s.db --data-dir .lab/turtle%1$d/data";
 
     @TempDir
     Path folder;
@@ -37,9 +37,7 @@ class SplitClusterIT {
     enum Mistake {
         RESTORE_WITHOUT_FLAGS(RESTORE, "have the same member ID"),
         RESTORE_ALONE(
-                RESTORE
-                        + " --name turtle%1$d --initial-cluster turtle%1$d=%2$s"
-                        + " --initial-advertise-peer-urls %2$s",
+                RESTORE + " --name turtle%1$d --initial-cluster turtle%1$d=%2$s --initial-advertise-peer-urls %2$s",
                 "cluster IDs, so these are separate clusters"),
         FORCE_NEW_CLUSTER("labctl start turtle%1$d --force-new-cluster; labctl stop", "so these are separate clusters");
 

@@ -111,7 +111,7 @@ class TurtleClusterIT {
     void anotherJvmGetsOtherAddressesAndLeavesNothingWhenKilled(@TempDir Path folder) throws Exception {
         var lab = new CommandLineLab(folder, "127.47.2");
         lab.export("CLASSPATH", System.getProperty("java.class.path"));
-        var script = "exec %s/bin/java -XX:TieredStopAtLevel=1 -Dturtlelab.labctl=labctl" + " -Djava.io.tmpdir=. '%s'";
+        var script = "exec %s/bin/java -XX:TieredStopAtLevel=1 -Dturtlelab.labctl=labctl -Djava.io.tmpdir=. '%s'";
         var other =
                 lab.startScript(script.formatted(System.getProperty("java.home"), OtherJvm.class.getName()), "output");
         Path temporary;

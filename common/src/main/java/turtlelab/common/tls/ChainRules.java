@@ -61,8 +61,8 @@ final class ChainRules {
             if (!path.subList(0, i).stream().allMatch(it -> NameConstraintCheck.permits(issuer, it))) {
                 throw refused(
                         path.get(i),
-                        "x509: a root or intermediate certificate is not authorized to sign for"
-                                + " this name; its nameConstraints must permit every subjectAltName");
+                        "x509: a root or intermediate certificate is not authorized to sign for this name;"
+                                + " its nameConstraints must permit every subjectAltName");
             }
         }
     }
@@ -82,9 +82,7 @@ final class ChainRules {
         if (usages == null || !(usages.contains(role.oid) || usages.contains(ANY_USAGE))) {
             throw refused(
                     certificate,
-                    "x509: certificate specifies an incompatible key usage; its extendedKeyUsage"
-                            + " needs "
-                            + role.usage);
+                    "x509: certificate specifies an incompatible key usage; its extendedKeyUsage needs " + role.usage);
         }
     }
 
@@ -118,8 +116,8 @@ final class ChainRules {
         if (issuer.getBasicConstraints() < 0 || (usage != null && !usage[KEY_CERT_SIGN])) {
             throw refused(
                     issuer,
-                    "x509: certificate is not authorized to sign other certificates; an issuer"
-                            + " needs CA:TRUE and keyCertSign");
+                    "x509: certificate is not authorized to sign other certificates;"
+                            + " an issuer needs CA:TRUE and keyCertSign");
         }
         if (intermediatesBelow > issuer.getBasicConstraints()) {
             throw refused(issuer, "x509: too many intermediates for path length constraint");

@@ -13,8 +13,7 @@ import turtlelab.common.text.Printable;
 /** One-line descriptions of handshake failures, with Go's wording where it exists, and the fix. */
 public final class TlsErrors {
     static final String EMPTY_SUBJECT =
-            "x509: Java cannot read a certificate with an empty subject; give it one, such as"
-                    + " O=etcd (no CN is needed)";
+            "x509: Java cannot read a certificate with an empty subject; give it one, such as O=etcd (no CN is needed)";
 
     private static final int MAX_CAUSES = 16;
     private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
@@ -51,7 +50,7 @@ public final class TlsErrors {
             return "remote error: tls: "
                     + name
                     + (name.contains("certificate") || name.equals("unknown ca")
-                            ? "; the other side requires a valid certificate from its CA, and logs" + " the reason"
+                            ? "; the other side requires a valid certificate from its CA, and logs the reason"
                             : "");
         }
         if (message.contains("Empty client certificate")) {

@@ -134,9 +134,9 @@ public final class RunCommands implements Ability, HasTeardown {
                     .toList();
             var direct = ProcSockets.connectedTo(advertised, process.group().pids());
             if (!direct.isEmpty()) {
-                throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d: make"
-                                + " it use only ETCDCTL_ENDPOINTS, without syncing its endpoints from"
-                                + " the member list")
+                throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d:"
+                                + " make it use only ETCDCTL_ENDPOINTS,"
+                                + " without syncing its endpoints from the member list")
                         .formatted(
                                 process.name(),
                                 direct.getFirst().getHostString(),

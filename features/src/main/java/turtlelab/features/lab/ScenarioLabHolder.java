@@ -20,8 +20,8 @@ public final class ScenarioLabHolder {
     /** The scenario's lab. */
     public ScenarioLab lab() {
         return labIfAny()
-                .orElseThrow(() -> new IllegalStateException(
-                        "this scenario has no lab: begin it with `Given a healthy" + " lab`"));
+                .orElseThrow(() ->
+                        new IllegalStateException("this scenario has no lab: begin it with `Given a healthy lab`"));
     }
 
     public Optional<ScenarioLab> labIfAny() {

@@ -116,7 +116,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         if (scenario.getTestSteps().stream().noneMatch(PickleStepTestStep.class::isInstance)) {
             var location =
                     locations.of(scenario.getUri(), scenario.getLocation().getLine());
-            problems.add(location + ": the scenario has no step: begin each with Given, When, Then or" + " And");
+            problems.add(location + ": the scenario has no step: begin each with Given, When, Then or And");
         }
     }
 

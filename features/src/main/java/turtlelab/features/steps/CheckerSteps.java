@@ -46,12 +46,12 @@ public final class CheckerSteps {
 
     @StepDoc(
             order = 2,
-            value = "Stops the workload, and checks real-time order, reads and durability. Heal the"
-                    + " lab first: a history that cannot be checked fails the step.")
+            value = "Stops the workload, and checks real-time order, reads and durability."
+                    + " Heal the lab first: a history that cannot be checked fails the step.")
     @Then("the history is linearizable")
     public void isLinearizable() {
         var problems = workload.orElseThrow(() -> new IllegalStateException(
-                        "there is no history: begin with `Given a" + " background workload is running`"))
+                        "there is no history: begin with `Given a background workload is running`"))
                 .linearizabilityProblems();
         Expect.that(
                 theOperator(), Question.about("the problems of the history").answeredBy(_ -> problems), is(empty()));

@@ -23,7 +23,7 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 1,
-            value = "Runs it with `sh` for at most 60 seconds, connected to the lab. Its children" + " end with it.")
+            value = "Runs it with `sh` for at most 60 seconds, connected to the lab. Its children end with it.")
     @When("I run {string}")
     public void run(String script) {
         runWithin(script, TIMEOUT);
@@ -31,8 +31,8 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 2,
-            value = "The same with a doc string. Only its last command sets the exit code, unless"
-                    + " it begins with `set -e`.")
+            value = "The same with a doc string."
+                    + " Only its last command sets the exit code, unless it begins with `set -e`.")
     @When("I run:")
     public void runDocString(String script) {
         run(script);
@@ -54,8 +54,8 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 5,
-            value = "It exited with another code, but not with the shell's 126 or 127 for a program"
-                    + " that cannot be started.")
+            value = "It exited with another code,"
+                    + " but not with the shell's 126 or 127 for a program that cannot be started.")
     @Then("the command fails")
     public void fails() {
         ProcessChecks.exitCode(

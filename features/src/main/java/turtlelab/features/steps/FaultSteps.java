@@ -33,9 +33,8 @@ public final class FaultSteps {
 
     @StepDoc(
             order = 1,
-            value = "Any fault in the syntax of `labctl fault add`, such as \"isolate leader\" or"
-                    + " \"delay all 100ms, for 5s\". The scenario is skipped if the lab does"
-                    + " not support it.")
+            value = "Any fault in the syntax of `labctl fault add`, such as \"isolate leader\" or \"delay all 100ms,"
+                    + " for 5s\". The scenario is skipped if the lab does not support it.")
     @When("the fault {string} is injected")
     @And("the fault {string} strikes")
     public void isInjected(String text) {
@@ -112,9 +111,7 @@ public final class FaultSteps {
         theOperator().attemptsTo(InjectFaults.healAll());
     }
 
-    @StepDoc(
-            order = 13,
-            value = "The old leader is the one before the latest step that named the leader or a" + " fault.")
+    @StepDoc(order = 13, value = "The old leader is the one before the latest step that named the leader or a fault.")
     @Then("within {limit} the others agree on a new leader")
     public void agreeOnANewLeader(Duration limit) {
         Expect.within(limit, theOperator(), TheLeader.isAgreedOnWithout(oldLeader()), is(true));

@@ -63,7 +63,7 @@ public final class KvSteps {
 
     @StepDoc(
             order = 6,
-            value = "The client has sent puts of this key, and none was acknowledged. They may" + " still be applied.")
+            value = "The client has sent puts of this key, and none was acknowledged. They may still be applied.")
     @Then("{string} was not acknowledged to {client}")
     public void wasNotAcknowledged(String key, Actor client) {
         Expect.that(
@@ -122,9 +122,7 @@ public final class KvSteps {
         Expect.that(client, TheKeyValue.at(turtle, RangeQuery.of(key).serializable()), is(value));
     }
 
-    @StepDoc(
-            order = 15,
-            value = "No acknowledged write of the client is lost, apart from those whose lease has" + " ended.")
+    @StepDoc(order = 15, value = "No acknowledged write of the client is lost, apart from those whose lease has ended.")
     @Then("within {limit} everything that {client} put is readable at every turtle")
     public void nothingIsLost(Duration limit, Actor client) {
         Expect.within(limit, client, TheWrites.lostFrom(theLab().turtles()), is(empty()));

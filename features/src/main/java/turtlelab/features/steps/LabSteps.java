@@ -33,7 +33,7 @@ public final class LabSteps {
         ScenarioLabHolder.current().provide(RunSettings.current().lab().nodes().size());
     }
 
-    @StepDoc(order = 2, value = "The same with 1 to 9 nodes. It is skipped if the running lab has another" + " size.")
+    @StepDoc(order = 2, value = "The same with 1 to 9 nodes. It is skipped if the running lab has another size.")
     @Given("a healthy lab of {int} turtle(s)")
     public void aHealthyLabOf(int turtles) throws InterruptedException {
         ScenarioLabHolder.current().provide(checked(turtles));

@@ -47,7 +47,7 @@ public final class OutputSteps {
     }
 
     @StepDoc(order = 6, value = "The same by regular expression.")
-    @Then("within {limit} the process {process} prints a line matching {string} since the last" + " fault")
+    @Then("within {limit} the process {process} prints a line matching {string} since the last fault")
     public void printsMatchSinceFault(Duration limit, String name, String regex) {
         ProcessChecks.printsMatch(commands().outputSinceFault(name), limit, regex);
     }
@@ -74,8 +74,8 @@ public final class OutputSteps {
 
     @StepDoc(
             order = 10,
-            value = "Counts the running processes whose output has the first text, and after it not" + " the second.")
-    @Then("within {limit} exactly one of the processes {processes} last printed {string} rather" + " than {string}")
+            value = "Counts the running processes whose output has the first text, and after it not the second.")
+    @Then("within {limit} exactly one of the processes {processes} last printed {string} rather than {string}")
     public void exactlyOne(Duration limit, List<String> names, String entered, String left) {
         Expect.within(
                 limit,

@@ -20,8 +20,8 @@ public final class ProcessSteps {
 
     @StepDoc(
             order = 1,
-            value = "Starts it like a command, with endpoints of its own, under a name of your"
-                    + " choice. It is killed at the end of the scenario.")
+            value = "Starts it like a command, with endpoints of its own, under a name of your choice."
+                    + " It is killed at the end of the scenario.")
     @When("I start {string} as {process}")
     public void start(String script, String name) {
         commands().start(name, script);

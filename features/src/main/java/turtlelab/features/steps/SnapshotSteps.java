@@ -34,9 +34,7 @@ public final class SnapshotSteps {
                         snapshot().toString());
     }
 
-    @StepDoc(
-            order = 2,
-            value = "Replaces the cluster by a new one with the snapshot's data, on the same" + " addresses.")
+    @StepDoc(order = 2, value = "Replaces the cluster by a new one with the snapshot's data, on the same addresses.")
     @When("the lab is restored from the snapshot")
     public void isRestored() {
         restore(snapshot());

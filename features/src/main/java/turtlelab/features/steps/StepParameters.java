@@ -21,8 +21,8 @@ public final class StepParameters {
     @ParameterType(NAME)
     public Actor client(String name) {
         if (RunCommands.as(theOperator()).isProcess(name)) {
-            throw new IllegalArgumentException(("%s is a process, and this step would act in its place: use"
-                            + " a step for processes, or another name for the client")
+            throw new IllegalArgumentException(("%s is a process, and this step would act in its place:"
+                            + " use a step for processes, or another name for the client")
                     .formatted(name));
         }
         return OnStage.stage().shineSpotlightOn(name);

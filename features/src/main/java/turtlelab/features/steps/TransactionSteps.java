@@ -29,8 +29,8 @@ public final class TransactionSteps {
 
     @StepDoc(
             order = 3,
-            value = "Takes a table of operation, key and value. The operations are `if`, `if"
-                    + " missing`, `put` and `delete`.")
+            value = "Takes a table of operation, key and value."
+                    + " The operations are `if`, `if missing`, `put` and `delete`.")
     @When("{client} commits the transaction:")
     public void commits(Actor client, DataTable table) {
         if (table.width() != 3) {

@@ -39,7 +39,7 @@ class FullClassIT {
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void everyParticipantFinishesTheFirstLesson() throws Exception {
         var client = HttpClient.newHttpClient();
-        try (var host = new ClassHost(folder, "labctl room serve --no-open --host-labs --listen" + " 127.2.84.1");
+        try (var host = new ClassHost(folder, "labctl room serve --no-open --host-labs --listen 127.2.84.1");
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<ClassParticipant>();
             var lessons = new ArrayList<Callable<ClassParticipant>>();

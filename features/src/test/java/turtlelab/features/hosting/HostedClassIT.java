@@ -117,8 +117,8 @@ class HostedClassIT {
     void aFurtherHostReportsToTheRoomAndServesHttps() throws Exception {
         var own = Files.createDirectory(folder.resolve("further"));
         var further = new CommandLineLab(own, "127.2.83");
-        further.script("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=class -addext"
-                + " subjectAltName=IP:127.2.83.1 -keyout key.pem -out cert.pem");
+        further.script("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=class -addext subjectAltName=IP:127.2.83.1"
+                + " -keyout key.pem -out cert.pem");
         try (var host = new ClassHost(folder, SERVE);
                 var secure = HttpClient.newBuilder()
                         .sslContext(new TlsFiles("", "", own.resolve("cert.pem").toString())
@@ -127,7 +127,7 @@ class HostedClassIT {
                         .build()) {
             var code = host.link().getFragment().replace("code=", "");
             var server = further.start(
-                    "room host 127.2.82.1 --listen 127.2.83.1 --cert cert.pem --key key.pem" + " --code " + code);
+                    "room host 127.2.82.1 --listen 127.2.83.1 --cert cert.pem --key key.pem --code " + code);
             try {
                 var link = "https://127.2.83.1:7381/#code=" + code;
                 further.await(() -> further.output().contains(link));

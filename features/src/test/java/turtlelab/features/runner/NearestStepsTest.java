@@ -12,11 +12,9 @@ class NearestStepsTest {
             value = {
                 "a 3-node etcd cluster | a healthy lab of {int} turtle(s)",
                 "I kill the leader | the leader is killed",
-                "the cluster should be healthy within 20 seconds | within {limit} the lab is" + " healthy",
-                "a new leader should be elected within 10 seconds | within {limit} the others agree"
-                        + " on a new leader",
-                "second prints \"leading\" within 15 seconds | within {limit} the process {process}"
-                        + " prints {string}",
+                "the cluster should be healthy within 20 seconds | within {limit} the lab is healthy",
+                "a new leader should be elected within 10 seconds | within {limit} the others agree on a new leader",
+                "second prints \"leading\" within 15 seconds | within {limit} the process {process} prints {string}",
                 "I add 200ms of latency to all nodes | the fault {string} is injected"
             })
     void aNaturalWordingLeadsToItsStep(String written, String pattern) {

@@ -17,8 +17,8 @@ import turtlelab.drivers.vagrant.VagrantDriver;
 public final class Drivers {
 
     /** The driver names with short descriptions, for messages. */
-    public static final String NAMES = "local (processes), netns (network namespaces, root), docker (containers, also"
-            + " podman's), vagrant (virtual machines), cloud (instances)";
+    public static final String NAMES = "local (processes), netns (network namespaces, root),"
+            + " docker (containers, also podman's), vagrant (virtual machines), cloud (instances)";
 
     private Drivers() {}
 

@@ -173,8 +173,8 @@ class ClusterHealthTest {
         assertThat(etcdctlResult.exitCode()).isEqualTo(4);
         assertThat(etcdctlResult.out()).isEqualTo("cluster may be unhealthy: failed to list members\n");
         assertThat(etcdctlResult.err())
-                .startsWith("Error:  client: etcd cluster is unavailable or misconfigured;"
-                        + " error #0: dial tcp 127.9.2.9:1: connect: connection refused\n")
+                .startsWith("Error:  client: etcd cluster is unavailable or misconfigured; error #0:"
+                        + " dial tcp 127.9.2.9:1: connect: connection refused\n")
                 .endsWith("hint: no connection: is a node running there?\n");
     }
 }

@@ -94,7 +94,7 @@ class V2WatchIT {
     void execWatchRunsTheCommandBehindTheKeyWithTheChangeInItsEnvironment() {
         member.stub(watch(0), 200, event("set", "new", 9));
         member.stub(watch(10), 400, "{\"errorCode\":401,\"message\":\"gone\",\"index\":30}");
-        var script = "echo $0 $ETCD_WATCH_ACTION $ETCD_WATCH_KEY $ETCD_WATCH_VALUE" + " $ETCD_WATCH_MODIFIED_INDEX";
+        var script = "echo $0 $ETCD_WATCH_ACTION $ETCD_WATCH_KEY $ETCD_WATCH_VALUE $ETCD_WATCH_MODIFIED_INDEX";
         for (var separator : List.of(List.<String>of(), List.of("--"))) {
             var args = new ArrayList<>(List.of("exec-watch", "k"));
             args.addAll(separator);

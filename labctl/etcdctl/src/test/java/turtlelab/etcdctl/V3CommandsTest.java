@@ -115,9 +115,8 @@ class V3CommandsTest {
         var etcdctlResult = EtcdctlResult.ours(Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
         assertThat(etcdctlResult.exitCode()).isEqualTo(1);
         assertThat(etcdctlResult.err())
-                .isEqualTo("pkg/flags: conflicting environment variable \"ETCDCTL_ENDPOINTS\" is"
-                        + " shadowed by corresponding command-line flag (either unset"
-                        + " environment variable or disable flag)\n");
+                .isEqualTo("pkg/flags: conflicting environment variable \"ETCDCTL_ENDPOINTS\" is shadowed"
+                        + " by corresponding command-line flag (either unset environment variable or disable flag)\n");
     }
 
     @Test
@@ -126,7 +125,7 @@ class V3CommandsTest {
             var environment = Map.of("ETCDCTL_ENDPOINTS", member.endpoint(), "ETCDCTL_BOGUS", "1");
             assertThat(EtcdctlResult.ours(environment, "get", "one", "--print-value-only"))
                     .isEqualTo(new EtcdctlResult(
-                            0, "uno\n", "pkg/flags: unrecognized environment variable" + " ETCDCTL_BOGUS=1\n"));
+                            0, "uno\n", "pkg/flags: unrecognized environment variable ETCDCTL_BOGUS=1\n"));
         }
     }
 

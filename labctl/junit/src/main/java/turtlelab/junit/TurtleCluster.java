@@ -148,9 +148,8 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
     private TemporaryLabProcess lab() {
         var running = lab;
         if (running == null) {
-            throw new IllegalStateException(
-                    "the cluster is not running: annotate its field with @RegisterExtension, and"
-                            + " use it in tests or @Before methods");
+            throw new IllegalStateException("the cluster is not running:"
+                    + " annotate its field with @RegisterExtension, and use it in tests or @Before methods");
         }
         return running;
     }

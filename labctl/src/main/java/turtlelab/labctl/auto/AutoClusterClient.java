@@ -129,7 +129,7 @@ public final class AutoClusterClient {
                     LabException.Kind.UNAVAILABLE,
                     (e instanceof GatewayException error && error.isDenied()
                                     ? "%s; set ETCDCTL_USER=root:PASSWORD"
-                                    : "the cluster does not respond: %s; name a running member with" + " --endpoints")
+                                    : "the cluster does not respond: %s; name a running member with --endpoints")
                             .formatted(e.getMessage()),
                     e);
         }

@@ -29,8 +29,7 @@ public final class CommandBench {
         this.plan = plan;
         this.progress = progress;
         this.labctl = ProgramLocator.launchers()
-                .orElseThrow(
-                        () -> LabException.invalid("--commands needs the launcher of a checkout or a" + " package"))
+                .orElseThrow(() -> LabException.invalid("--commands needs the launcher of a checkout or a package"))
                 .resolve("labctl");
         this.etcdctl = programs.allOnPath("etcdctl")
                 .filter(it -> !ProgramLocator.isBundled(it))

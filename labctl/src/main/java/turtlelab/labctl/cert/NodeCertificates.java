@@ -34,7 +34,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     private static final String CREATE_FOLDER = "umask 077 && mkdir -p \"$0\" && chmod 700 \"$0\"";
 
     private static final String RESTRICT_KEYS =
-            "chmod 600 \"$0\"/*.key && { [ \"$0\" != /etc/turtled/tls ]" + " || chown -R turtled \"$0\"; }";
+            "chmod 600 \"$0\"/*.key && { [ \"$0\" != /etc/turtled/tls ] || chown -R turtled \"$0\"; }";
 
     public List<CertSubject> subjects() {
         return List.of(server(), peer());

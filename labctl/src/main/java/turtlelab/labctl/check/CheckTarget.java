@@ -107,7 +107,7 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
                         .toOptional()
                         .map(List::size)
                         .filter(it -> it > urls.size())
-                        .map(it -> ("Warning: --endpoints names %d of %d members," + " so the others are not checked.")
+                        .map(it -> "Warning: --endpoints names %d of %d members, so the others are not checked."
                                 .formatted(urls.size(), it));
     }
 

@@ -10,11 +10,10 @@ import turtlelab.labctl.lab.LogCursor;
 final class NodeLogReader {
 
     private static final Pattern PANIC = Pattern.compile(
-            "^panic: |^fatal error: |panic serving|\"level\":\"panic\"|^Exception in" + " thread|internal error");
+            "^panic: |^fatal error: |panic serving|\"level\":\"panic\"|^Exception in thread|internal error");
     private static final Pattern STOP =
-            Pattern.compile("stopped gracefully|shutdown timed out|received terminated signal|received"
-                    + " signal; shutting down|member has been permanently removed|removed self"
-                    + " from cluster");
+            Pattern.compile("stopped gracefully|shutdown timed out|received terminated signal|received signal;"
+                    + " shutting down|member has been permanently removed|removed self from cluster");
     private static final int EXCERPT_LINES = 5;
 
     private final Supplier<List<String>> tail;

@@ -26,10 +26,9 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "bench",
         header = "Benchmark engines side by side in temporary labs.",
-        description = "Starts three nodes of each engine in a temporary folder on unused loopback"
-                + " addresses, runs the same clients against them in turn, kills leaders,"
-                + " restarts, prints medians and ratios, and removes everything. Your lab is"
-                + " not touched, but stop it for accurate results.",
+        description = "Starts three nodes of each engine in a temporary folder on unused loopback addresses,"
+                + " runs the same clients against them in turn, kills leaders, restarts, prints medians and ratios,"
+                + " and removes everything. Your lab is not touched, but stop it for accurate results.",
         footer = {
             "%nExamples:",
             "  labctl bench",
@@ -72,7 +71,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How long each load runs, except with --cold and --commands" + " (${DEFAULT-VALUE}).")
+            description = "How long each load runs, except with --cold and --commands (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
@@ -155,8 +154,8 @@ final class BenchCommand implements Callable<Integer> {
         }
         boolean hasLoadOptions = cold || tls || !only.isEmpty() || plan.fill() > 0 || watches > 0;
         if (commands && (hasLoadOptions || !engines.contains(Engine.TURTLED))) {
-            throw OptionValues.invalid("--commands measures a default lab of turtled: leave out --engines, --cold,"
-                    + " --tls, --only, --fill and --watches");
+            throw OptionValues.invalid("--commands measures a default lab of turtled:"
+                    + " leave out --engines, --cold, --tls, --only, --fill and --watches");
         }
         if (cold && (plan.fill() > 0 || watches > 0)) {
             throw OptionValues.invalid("--cold measures empty clusters: leave --fill and --watches out");

@@ -45,8 +45,8 @@ import turtlelab.labctl.provider.CliSession;
             "A seat overrides ETCDCTL_ENDPOINTS.",
             "Timeouts are longer while `labctl time` slows the lab.",
             "`member add` consults the quorum guard first, since a new voter counts before it runs:"
-                    + " it exits with 2 (1 for the v2 command) if the new member could cause quorum"
-                    + " loss. --force adds it anyway, as bin/etcdctl always does."
+                    + " it exits with 2 (1 for the v2 command) if the new member could cause quorum loss."
+                    + " --force adds it anyway, as bin/etcdctl always does."
         },
         footer = {
             "%nExamples:",

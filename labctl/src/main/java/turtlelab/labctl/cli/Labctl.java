@@ -45,8 +45,8 @@ import turtlelab.labctl.render.Terminal;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "%nBegin with `labctl up`; `labctl help COMMAND` explains a command.",
-            "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race,"
-                    + " 7 check failed, 8 nothing proved."
+            "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race, 7 check failed,"
+                    + " 8 nothing proved."
         })
 public final class Labctl implements CliSession.Source, CommandInterpreter {
 

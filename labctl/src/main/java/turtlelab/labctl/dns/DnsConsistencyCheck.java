@@ -63,8 +63,8 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
                 true,
                 "split bootstrap: %d cluster IDs behind one domain %s: %s"
                         .formatted(clusters.size(), domain, String.join("; ", parts)),
-                "a node was started before all records were there: stop the smaller clusters, wipe"
-                        + " their data, `labctl dns wait`, start again");
+                "a node was started before all records were there:"
+                        + " stop the smaller clusters, wipe their data, `labctl dns wait`, start again");
     }
 
     private static List<String> urls(List<PeerReport> members) {

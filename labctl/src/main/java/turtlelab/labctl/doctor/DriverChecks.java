@@ -48,7 +48,7 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                 .map(HostAddress::link)
                 .map(link -> Diagnostic.problem(
                         "%s: already in use by interface %s".formatted(what, link),
-                        "take down the lab that has it, or choose other vm" + " addresses in lab.yaml"))
+                        "take down the lab that has it, or choose other vm addresses in lab.yaml"))
                 .orElseGet(() -> Diagnostic.ok(what + " is free"));
     }
 }

@@ -79,8 +79,8 @@ record ProviderChecks(String provider, Map<String, String> environment, Path roo
     private List<Diagnostic> checkLibvirt() {
         if (!has("virsh")) {
             return List.of(Diagnostic.problem(
-                    "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is" + " installed",
-                    "install VirtualBox, or apt install vagrant-libvirt" + " libvirt-daemon-system"));
+                    "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is installed",
+                    "install VirtualBox, or apt install vagrant-libvirt libvirt-daemon-system"));
         }
         var found = Diagnostic.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)");
         var user = environment.getOrDefault("USER", "root");

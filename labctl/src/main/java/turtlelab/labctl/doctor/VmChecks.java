@@ -96,8 +96,8 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
                 : Diagnostic.problem(
                         "the CPU lacks hardware virtualization (neither vmx nor svm)"
                                 + (Files.exists(root.resolve("dev/kvm")) ? ", though there is a /dev/kvm" : ""),
-                        "switch it on in the firmware; or LAB_ACCELERATION=none with libvirt, which"
-                                + " is slow; or --driver local");
+                        "switch it on in the firmware; or LAB_ACCELERATION=none with libvirt, which is slow;"
+                                + " or --driver local");
     }
 
     private Diagnostic memory() {

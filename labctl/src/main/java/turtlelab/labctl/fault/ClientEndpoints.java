@@ -74,8 +74,8 @@ public record ClientEndpoints(LiveLab lab) {
      */
     public String open(String client) throws InterruptedException {
         if (!isValidName(client)) {
-            throw LabException.invalid(("'%s' cannot name a client: use lower-case letters, digits"
-                            + " and dashes, and no name of a node, role or option")
+            throw LabException.invalid(("'%s' cannot name a client:"
+                            + " use lower-case letters, digits and dashes, and no name of a node, role or option")
                     .formatted(client));
         }
         var own = new LinkedHashMap<NodeSpec, InetSocketAddress>();
@@ -115,7 +115,7 @@ public record ClientEndpoints(LiveLab lab) {
                 .ints(PORTS, FIRST_PORT, FIRST_PORT + PORTS)
                 .filter(it -> all.stream().noneMatch(other -> other.port() == it) && isFree(address(node, it)))
                 .findFirst()
-                .orElseThrow(() -> LabException.unavailable("no port is free for a client: see `labctl" + " doctor`"));
+                .orElseThrow(() -> LabException.unavailable("no port is free for a client: see `labctl doctor`"));
         all.add(new Endpoint(client, node.name(), port));
         return port;
     }

@@ -22,7 +22,7 @@ final class FaultLock {
             return LockFile.tryAcquire(file, TIMEOUT, lab.time())
                     .orElseThrow(() -> new LabException(
                             LabException.Kind.RACE,
-                            "another labctl has held the fault lock for ten" + " minutes: stop it and retry"));
+                            "another labctl has held the fault lock for ten minutes: stop it and retry"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -90,7 +90,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         boolean damages = fault.kind().effect() == FaultKind.Effect.DAMAGE;
         if (left < quorum && (damages || active.largestGroup(running) >= quorum)) {
             throw new QuorumAtRiskException(
-                    ("%s would break the quorum: %d of %d voters would stay connected, and writes" + " need %d.%s")
+                    "%s would break the quorum: %d of %d voters would stay connected, and writes need %d.%s"
                             .formatted(
                                     fault.words(),
                                     left,

@@ -42,8 +42,8 @@ public record SupportedFaults(LiveLab lab) {
         return lab.lab().nodes().stream()
                 .filter(node -> byRelay && lab.faultDaemon().relayModeOf(node).compareTo(needed) < 0)
                 .findFirst()
-                .map(node -> ("the %s of %s do not come through the relay; they do"
-                                + " after `labctl up --relay %s && labctl restart`")
+                .map(node -> ("the %s of %s do not come through the relay;"
+                                + " they do after `labctl up --relay %s && labctl restart`")
                         .formatted(spec.affectsClients() ? "clients" : "peers", node.name(), needed));
     }
 

@@ -66,7 +66,7 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
         var labctl = ProgramLocator.installation()
                 .filter(it -> Files.isDirectory(it.resolveSibling("turtled/share")))
                 .orElseThrow(() -> LabException.invalid(
-                        "the machines need turtled: install or unpack the" + " same release of it beside labctl"));
+                        "the machines need turtled: install or unpack the same release of it beside labctl"));
         progress.accept("packing turtled and labctl for the machines");
         var bundle = folder.resolve(BUNDLE).toAbsolutePath().toString();
         SHELL.expect(ShellCommand.of("tar", "-czf", bundle, "turtled", "labctl").in(labctl.resolveSibling("")));

@@ -25,9 +25,9 @@ public enum Engine {
         if (this == TURTLED || !Files.exists(data.resolve("member/state.mv"))) {
             return Optional.empty();
         }
-        return Optional.of(("%s is the data dir of a turtled, which etcd cannot read: start turtled on it, run"
-                        + " `etcdctl snapshot save FILE`, and create a new lab with `labctl up"
-                        + " --engine etcd --from FILE`")
+        return Optional.of(("%s is the data dir of a turtled, which etcd cannot read:"
+                        + " start turtled on it, run `etcdctl snapshot save FILE`,"
+                        + " and create a new lab with `labctl up --engine etcd --from FILE`")
                 .formatted(data));
     }
 

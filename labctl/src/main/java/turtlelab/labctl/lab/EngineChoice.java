@@ -34,7 +34,7 @@ public record EngineChoice(Engine engine, Optional<String> binary) {
                 .findFirst()
                 .map(EngineChoice::of)
                 .orElseThrow(() -> LabException.invalid(
-                        ("expected one of [turtled, etcd]" + " or etcd@VERSION, but was '%s'").formatted(text)));
+                        "expected one of [turtled, etcd] or etcd@VERSION, but was '%s'".formatted(text)));
     }
 
     /** The lab with this engine, and this version on all nodes. */

@@ -73,7 +73,7 @@ public record EtcdBinary(Path path, String version, int minor) {
         var output = run(path, flags);
         if (!output.succeeded()) {
             throw LabException.invalid(
-                    ("etcd %s rejects a setting: %s. `%s --help` lists its flags;" + " `--set FLAG=` removes one")
+                    "etcd %s rejects a setting: %s. `%s --help` lists its flags; `--set FLAG=` removes one"
                             .formatted(version, output.err().lines().findFirst().orElse(""), path));
         }
     }

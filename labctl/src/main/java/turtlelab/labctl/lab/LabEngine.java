@@ -59,8 +59,8 @@ public record LabEngine(LiveLab live) {
         }
         return v2WasOn && clusterMinor < 6 && !next.hasV2Api()
                 ? Optional.of(step
-                        + "it panics on the v2 requests in the log. Create the lab with"
-                        + " `--set enable-v2=false`, if need be `--from` a snapshot")
+                        + "it panics on the v2 requests in the log."
+                        + " Create the lab with `--set enable-v2=false`, if need be `--from` a snapshot")
                 : Optional.empty();
     }
 

@@ -192,8 +192,8 @@ public final class ProgramLocator {
      */
     static ShellCommand installed(Lab lab) {
         if (lab.engine() != Engine.TURTLED) {
-            throw LabException.invalid(("engine %s: the nodes of the driver %s have only turtled installed; use"
-                            + " --engine turtled, or --driver local")
+            throw LabException.invalid(("engine %s: the nodes of the driver %s have only turtled installed;"
+                            + " use --engine turtled, or --driver local")
                     .formatted(lab.engine(), lab.driver()));
         }
         return ShellCommand.of("turtled").with(environment(lab));
@@ -224,15 +224,14 @@ public final class ProgramLocator {
 
     private Path turtled() {
         return findTurtled()
-                .orElseThrow(() -> LabException.invalid("no turtled on the PATH: install the package turtled, or"
-                        + " run labctl from the project's folder"));
+                .orElseThrow(() -> LabException.invalid("no turtled on the PATH:"
+                        + " install the package turtled, or run labctl from the project's folder"));
     }
 
     private Path etcd() {
         return onPath("etcd")
                 .orElseThrow(() -> LabException.invalid("engine etcd, but no etcd on the PATH:"
-                        + " --engine etcd@3.5 downloads one; or apt install"
-                        + " etcd-server, or --engine turtled"));
+                        + " --engine etcd@3.5 downloads one; or apt install etcd-server, or --engine turtled"));
     }
 
     /** The project's folder, if these are its programs. */

@@ -19,8 +19,8 @@ final class FlagConflicts {
     private static Optional<String> leases(Map<String, String> variables) {
         var name = "ETCD_EXPERIMENTAL_ENABLE_LEASE_CHECKPOINT";
         return "true".equals(variables.get(name + "_PERSIST")) && !"true".equals(variables.get(name))
-                ? Optional.of("experimental-enable-lease-checkpoint-persist needs"
-                        + " experimental-enable-lease-checkpoint: set both")
+                ? Optional.of("experimental-enable-lease-checkpoint-persist needs experimental-enable-lease-checkpoint:"
+                        + " set both")
                 : Optional.empty();
     }
 
@@ -31,8 +31,7 @@ final class FlagConflicts {
             return Optional.of("election-timeout is %d ms: use 50s at most".formatted(election));
         }
         return heartbeat > election / MIN_HEARTBEATS
-                ? Optional.of(("election-timeout (%d ms) must be five times heartbeat-interval (%d ms) or"
-                                + " more: set both")
+                ? Optional.of("election-timeout (%d ms) must be five times heartbeat-interval (%d ms) or more: set both"
                         .formatted(election, heartbeat))
                 : Optional.empty();
     }
@@ -42,9 +41,8 @@ final class FlagConflicts {
         boolean byRevision =
                 variables.getOrDefault("ETCD_AUTO_COMPACTION_MODE", "").equals("revision");
         return byRevision && !retention.matches("[0-9]+")
-                ? Optional.of(("auto-compaction-retention is a time (%s), but with"
-                                + " auto-compaction-mode=revision it is a number of"
-                                + " revisions")
+                ? Optional.of(("auto-compaction-retention is a time (%s),"
+                                + " but with auto-compaction-mode=revision it is a number of revisions")
                         .formatted(retention))
                 : Optional.empty();
     }

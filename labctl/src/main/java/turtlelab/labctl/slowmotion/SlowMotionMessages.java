@@ -27,8 +27,8 @@ public record SlowMotionMessages(LiveLab lab) {
             return Optional.of("Only turtled can be slowed down: `labctl up --engine turtled`." + VIEW_HINT);
         }
         if (!isPossibleOn(lab.driver())) {
-            return Optional.of("Only the turtles of the drivers local and netns share a clock that can be"
-                    + " slowed down: `labctl up --driver local`."
+            return Optional.of("Only the turtles of the drivers local and netns share a clock that can be slowed down:"
+                    + " `labctl up --driver local`."
                     + VIEW_HINT);
         }
         if (lab.faultDaemon().relayMode().orElse(RelayMode.NONE) == RelayMode.NONE) {

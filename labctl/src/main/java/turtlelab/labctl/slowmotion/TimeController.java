@@ -213,7 +213,7 @@ public record TimeController(LiveLab lab, boolean isVisible) {
             }
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    ("the lab's fault daemon, which controls its clock, does not respond (%s): run" + " `%s`")
+                    "the lab's fault daemon, which controls its clock, does not respond (%s): run `%s`"
                             .formatted(
                                     IoErrors.describe(e),
                                     lab.faultDaemon().isRunning() ? "labctl down && labctl up" : "labctl up"),

@@ -56,7 +56,7 @@ public record ToolVersion(Tool tool, String version) {
                         .filter(this::includes)
                         .findFirst()
                         .orElseThrow(() -> LabException.invalid(
-                                ("labctl knows no release of %1$s: name a patch" + " version, such as %1$s.0")
+                                "labctl knows no release of %1$s: name a patch version, such as %1$s.0"
                                         .formatted(this))));
     }
 

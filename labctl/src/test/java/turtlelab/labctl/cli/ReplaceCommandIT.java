@@ -59,7 +59,7 @@ class ReplaceCommandIT {
                 .containsSubsequence(
                         "remove member turtle3",
                         "SIGTERM turtle3",
-                        "rm /var/lib/etcd/default.etcd /nodes/turtle3/turtled.conf" + " /nodes/turtle3/provisioned",
+                        "rm /var/lib/etcd/default.etcd /nodes/turtle3/turtled.conf /nodes/turtle3/provisioned",
                         "launch turtle3");
         assertThat(labctl("status").exitCode()).isZero();
     }

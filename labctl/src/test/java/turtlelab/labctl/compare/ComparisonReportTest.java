@@ -46,7 +46,7 @@ class ComparisonReportTest {
         assertThat(comparison.lines(80))
                 .containsExactly(
                         "One becomes two.",
-                        "Each cell is 100 ms: # writes were acknowledged within 500 ms, . not all" + " were.",
+                        "Each cell is 100 ms: # writes were acknowledged within 500 ms, . not all were.",
                         "",
                         "at once  ##..##",
                         "           12",
@@ -67,7 +67,7 @@ class ComparisonReportTest {
         var lines = new ComparisonReport("", List.of(new Variant("way", writeTimeline, ""))).lines(25);
         assertThat(lines)
                 .contains(
-                        "Each cell is 300 ms: # writes were acknowledged within 500 ms, . not all" + " were.",
+                        "Each cell is 300 ms: # writes were acknowledged within 500 ms, . not all were.",
                         "way  ##########.#########",
                         "               1");
     }

@@ -238,6 +238,6 @@ class DnsDiscoveryIT {
         }
         awaitHealthy();
         assertThat(findings())
-                .anyMatch(it -> it.text().contains("split bootstrap: 2 cluster IDs behind one domain" + " lab.test"));
+                .anyMatch(it -> it.text().contains("split bootstrap: 2 cluster IDs behind one domain lab.test"));
     }
 }

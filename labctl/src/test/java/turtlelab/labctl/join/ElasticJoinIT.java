@@ -46,7 +46,7 @@ class ElasticJoinIT {
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.out()).isEmpty();
             assertThat(refused.err())
-                    .contains("cluster join failed: no member entry is prepared for" + " http://127.2.40.4:2380")
+                    .contains("cluster join failed: no member entry is prepared for http://127.2.40.4:2380")
                     .contains("etcdctl member add n4 --peer-urls=http://127.2.40.4:2380");
             fixture.add(4);
             fixture.joinAndStart(4, "dumb", "--cluster-size=5");

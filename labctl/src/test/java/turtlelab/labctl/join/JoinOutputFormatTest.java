@@ -45,9 +45,8 @@ class JoinOutputFormatTest {
     @Test
     void flagsAreOneLine() {
         assertThat(JoinOutputFormat.FLAGS.print(SETTINGS, false))
-                .isEqualTo("-initial-cluster-state=existing"
-                        + " -initial-cluster=n1=http://h1:2380,n2=http://h2:2380 -name=n2"
-                        + " -data-dir=/d \"a\"$b%c\n");
+                .isEqualTo("-initial-cluster-state=existing -initial-cluster=n1=http://h1:2380,n2=http://h2:2380"
+                        + " -name=n2 -data-dir=/d \"a\"$b%c\n");
     }
 
     @Test

@@ -10,8 +10,8 @@ class IgnoredEnvironmentTest {
     @Test
     void anIgnoredVariableIsReportedWithTheOptionThatWorks() {
         assertThat(warnings(Map.of("ETCD_QUOTA_BACKEND_BYTES", "16777216")))
-                .isEqualTo("[ETCD_QUOTA_BACKEND_BYTES is not passed on to the nodes: use --set"
-                        + " quota-backend-bytes=16777216]");
+                .isEqualTo("[ETCD_QUOTA_BACKEND_BYTES is not passed on to the nodes:"
+                        + " use --set quota-backend-bytes=16777216]");
     }
 
     @Test
@@ -21,10 +21,9 @@ class IgnoredEnvironmentTest {
                         "ETCD_ELECTION_TIMEOUT", "5s",
                         "ETCD_NAME", "a",
                         "ETCD_DATA_DIR", "/x")))
-                .isEqualTo("[ETCD_ELECTION_TIMEOUT, ETCD_LOG_LEVEL are not passed on to the nodes: use"
-                        + " --set election-timeout=5s --set log-level=debug,"
-                        + " ETCD_DATA_DIR, ETCD_NAME are not passed on to the nodes: the"
-                        + " lab sets that itself]");
+                .isEqualTo("[ETCD_ELECTION_TIMEOUT, ETCD_LOG_LEVEL are not passed on to the nodes:"
+                        + " use --set election-timeout=5s --set log-level=debug, ETCD_DATA_DIR,"
+                        + " ETCD_NAME are not passed on to the nodes: the lab sets that itself]");
     }
 
     @Test

@@ -57,8 +57,8 @@ final class ConfigValidator {
     private static void v2Deprecation(FlagSettings settings) throws ConfigException {
         var stage = settings.text("v2-deprecation");
         if (!stage.matches("not-yet|write-only(-skip-check)?")) {
-            throw ConfigException.refused("--v2-deprecation: use not-yet, write-only or write-only-skip-check; turtled"
-                    + " never drops v2 data");
+            throw ConfigException.refused(
+                    "--v2-deprecation: use not-yet, write-only or write-only-skip-check; turtled never drops v2 data");
         }
         if (!stage.equals("not-yet") && settings.isGiven("enable-v2") && settings.bool("enable-v2")) {
             throw ConfigException.refused("--enable-v2 conflicts with --v2-deprecation=" + stage);
@@ -94,8 +94,8 @@ final class ConfigValidator {
                 .filter(settings::isGiven)
                 .count();
         if (set > 1) {
-            throw ConfigException.verifying("multiple discovery or bootstrap flags are set. Choose one of"
-                    + " \"initial-cluster\", \"discovery\" or \"discovery-srv\"");
+            throw ConfigException.verifying("multiple discovery or bootstrap flags are set."
+                    + " Choose one of \"initial-cluster\", \"discovery\" or \"discovery-srv\"");
         }
     }
 
@@ -110,7 +110,7 @@ final class ConfigValidator {
         }
         if (5 * heartbeat > election) {
             throw ConfigException.verifying(
-                    ("--election-timeout[%dms] should be at least as 5 times as" + " --heartbeat-interval[%dms]")
+                    "--election-timeout[%dms] should be at least as 5 times as --heartbeat-interval[%dms]"
                             .formatted(election, heartbeat));
         }
         if (election > MAX_ELECTION_MILLIS) {
@@ -127,8 +127,8 @@ final class ConfigValidator {
         if (settings.isGiven("listen-client-urls") && !settings.isGiven("advertise-client-urls") && !hasDefault) {
             throw ConfigException.refused("error verifying flags, --advertise-client-urls is required when"
                     + " --listen-client-urls is set explicitly. See 'turtled --help'.\n"
-                    + "When listening on specific address(es), this etcd process must"
-                    + " advertise accessible url(s) to each connected client.");
+                    + "When listening on specific address(es),"
+                    + " this etcd process must advertise accessible url(s) to each connected client.");
         }
     }
 
@@ -162,10 +162,10 @@ final class ConfigValidator {
         var wild = settings.urls("listen-peer-urls").urls().stream().filter(HttpUrl::wildcard);
         var url = wild.findFirst();
         if (url.isPresent() && !settings.isGiven("initial-advertise-peer-urls")) {
-            throw ConfigException.refused("--initial-advertise-peer-urls is required when --listen-peer-urls listens on"
-                    + " every address ("
-                    + url.get()
-                    + "): set it to a URL that the other members can reach");
+            throw ConfigException.refused(
+                    "--initial-advertise-peer-urls is required when --listen-peer-urls listens on every address ("
+                            + url.get()
+                            + "): set it to a URL that the other members can reach");
         }
     }
 
@@ -175,8 +175,7 @@ final class ConfigValidator {
         var url = wild.findFirst();
         if (url.isPresent() && settings.urls("advertise-client-urls").isEmpty()) {
             throw ConfigException.refused(
-                    "--advertise-client-urls must not be empty when --listen-client-urls listens on"
-                            + " every address ("
+                    "--advertise-client-urls must not be empty when --listen-client-urls listens on every address ("
                             + url.get()
                             + "): set it to a URL that clients can reach");
         }

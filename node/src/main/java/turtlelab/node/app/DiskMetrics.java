@@ -84,8 +84,7 @@ record DiskMetrics(LocalReplica replica, WalMetrics log, long quotaBytes) {
                 () -> replica.metrics().applying().slow());
         endpoint.counter(
                 "etcd_server_slow_read_indexes_total",
-                "The total number of pending read indexes not in sync with leader's or timed out"
-                        + " read index requests.",
+                "The total number of pending read indexes not in sync with leader's or timed out read index requests.",
                 () -> replica.metrics().reads().slow());
         endpoint.counter(
                 "etcd_server_read_indexes_failed_total",

@@ -20,9 +20,9 @@ final class HeapAdvice {
             // Data may take half of the heap, and the keys without a lease need their part too.
             long heapMb = Math.ceilDiv((3 * bytes) >> 20, STEP_MB) * STEP_MB;
             LOG.warn(
-                    "the stored leases and v2 keys take up to {} MB of a heap of {} MB; if this"
-                            + " member runs out of memory or space, start it with TURTLED_HEAP={}m"
-                            + " (`heap:` in lab.yaml)",
+                    "the stored leases and v2 keys take up to {} MB of a heap of {} MB;"
+                            + " if this member runs out of memory or space,"
+                            + " start it with TURTLED_HEAP={}m (`heap:` in lab.yaml)",
                     bytes >> 20,
                     HeapLimit.bytes() >> 20,
                     heapMb);

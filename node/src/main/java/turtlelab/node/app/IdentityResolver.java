@@ -33,17 +33,16 @@ final class IdentityResolver {
         var stored = data.identity();
         if (stored.isEmpty() && !config.behaviour().forceNewCluster() && hasLog(config)) {
             throw new NodeStartException(("%s holds a log, but not the identity of its member: it is a backup."
-                            + " Start it once with --force-new-cluster, as a cluster of"
-                            + " its own, or name an empty --data-dir")
+                            + " Start it once with --force-new-cluster, as a cluster of its own,"
+                            + " or name an empty --data-dir")
                     .formatted(data.path()));
         }
         var flags = resolveFlags(config, stored, credentials);
         return switch (bootstrap.decide(flags, stored)) {
             case BootstrapDecision.Restart(var identity) -> {
                 logIgnoredDiscovery(config);
-                LOG.warn("the server is already initialized as member before, starting as etcd"
-                        + " member... (--initial-cluster, its state and token, and"
-                        + " --initial-advertise-peer-urls are ignored)");
+                LOG.warn("the server is already initialized as member before, starting as etcd member..."
+                        + " (--initial-cluster, its state and token, and --initial-advertise-peer-urls are ignored)");
                 yield identity;
             }
             case BootstrapDecision.NewCluster(var identity) -> logged(identity, "bootstrapping");

@@ -156,7 +156,7 @@ record NodeFactory(
         new MetricsEndpoint(registry)
                 .counter(
                         "etcd_server_learner_promote_successes",
-                        "The total number of successful learner promotions while this member is" + " leader.",
+                        "The total number of successful learner promotions while this member is leader.",
                         members::promotions);
         return members;
     }
@@ -230,7 +230,7 @@ record NodeFactory(
         new DiskMetrics(replica, log, quota).addTo(endpoint);
         endpoint.counter(
                 "etcd_server_heartbeat_send_failures_total",
-                "The total number of leader heartbeat send failures (likely overloaded from slow" + " disk).",
+                "The total number of leader heartbeat send failures (likely overloaded from slow disk).",
                 traffic::lateHeartbeats);
     }
 
@@ -240,9 +240,8 @@ record NodeFactory(
         var wanted = config.behaviour().limits().maxRequestBytes();
         if (wanted > limits.maxRequestBytes()) {
             LOG.warn(
-                    "--max-request-bytes={} is too large for this member's heap: it accepts"
-                            + " requests of up to {} bytes; give it a larger heap (TURTLED_HEAP), which"
-                            + " helps up to {}",
+                    "--max-request-bytes={} is too large for this member's heap: it accepts requests of up to {} bytes;"
+                            + " give it a larger heap (TURTLED_HEAP), which helps up to {}",
                     wanted,
                     limits.maxRequestBytes(),
                     ReplicaSettings.MAX_ENTRY_BYTES);

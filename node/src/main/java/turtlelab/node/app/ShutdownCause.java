@@ -50,8 +50,7 @@ public final class ShutdownCause implements FatalHandler {
                                 LOG.error("this node must stop: {}", diskError);
                                 LOG.debug("{}", what, cause);
                             },
-                            () -> LOG.error(
-                                    "this node must stop, since it cannot continue safely:" + " {}", what, cause));
+                            () -> LOG.error("this node must stop, since it cannot continue safely: {}", what, cause));
             reason.complete(Reason.FAILED);
         }
     }
@@ -60,8 +59,8 @@ public final class ShutdownCause implements FatalHandler {
     public void peerInconsistent(String finding) {
         if (throttle.isDue(finding)) {
             LOG.error(
-                    "{}: a member has voted after losing data, so acknowledged writes may be"
-                            + " missing; copy every member's data directory before you replace one",
+                    "{}: a member has voted after losing data, so acknowledged writes may be missing;"
+                            + " copy every member's data directory before you replace one",
                     finding);
         }
     }
@@ -69,8 +68,8 @@ public final class ShutdownCause implements FatalHandler {
     @Override
     public void removed() {
         if (known.compareAndSet(false, true)) {
-            LOG.error("the member has been permanently removed from the cluster; to use this machine"
-                    + " again, wipe the data dir and add a new member");
+            LOG.error("the member has been permanently removed from the cluster;"
+                    + " to use this machine again, wipe the data dir and add a new member");
             reason.complete(Reason.REMOVED);
         }
     }

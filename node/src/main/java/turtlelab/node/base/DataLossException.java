@@ -3,10 +3,9 @@ package turtlelab.node.base;
 /** An exception for a member that has lost durable data. Its message names the repair. */
 public final class DataLossException extends IllegalStateException {
     /** The repair for any damaged data directory. */
-    public static final String REPAIR =
-            "If the cluster has a quorum without this member, remove the member, move its data"
-                    + " directory away and add it again (in a lab: `labctl replace NAME`); otherwise"
-                    + " restore the cluster from a snapshot";
+    public static final String REPAIR = "If the cluster has a quorum without this member,"
+            + " remove the member, move its data directory away and add it again (in a lab: `labctl replace NAME`);"
+            + " otherwise restore the cluster from a snapshot";
 
     private static final long serialVersionUID = 1;
 

@@ -29,8 +29,8 @@ public final class DiskErrors {
             new KnownError(
                     "Input/output error",
                     "the disk is failing",
-                    "see `dmesg`; if starting this node again does not help, move it to"
-                            + " another disk: remove the member and add it again"));
+                    "see `dmesg`; if starting this node again does not help, move it to another disk:"
+                            + " remove the member and add it again"));
 
     private DiskErrors() {}
 

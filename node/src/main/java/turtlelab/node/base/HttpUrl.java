@@ -121,7 +121,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         }
         var why = "URL scheme must be http, https, unix, or unixs: ";
         if (SocketUrl.parse(text).isPresent()) {
-            why = "members of turtled reach each other by TCP, not by Unix sockets; use http or" + " https: ";
+            why = "members of turtled reach each other by TCP, not by Unix sockets; use http or https: ";
         } else if (scheme.matches("unixs?")) {
             why = "URL does not name the file of a socket: ";
         }

@@ -153,8 +153,8 @@ public final class Bootstrap {
     private static String noResponse(List<HttpUrl> others) {
         var urls = String.join(", ", others.stream().map(HttpUrl::toString).toList());
         return (urls.isEmpty() ? "--initial-cluster lists no other member" : "no response from " + urls)
-                + " (cannot fetch cluster info from peer urls: could not retrieve cluster"
-                + " information from the given URLs)";
+                + " (cannot fetch cluster info from peer urls:"
+                + " could not retrieve cluster information from the given URLs)";
     }
 
     private static BootstrapDecision join(BootstrapFlags flags, ClusterInfo info, MemberInfo self) {
@@ -170,8 +170,8 @@ public final class Bootstrap {
 
     /** Names must be unique, because member lists merge entries with the same name. */
     private static String nameTaken(String name, MemberId other) {
-        return ("the name %1$s belongs to member %2$s: start with another --name, or first run"
-                        + " `etcdctl member remove %2$s` against another member")
+        return ("the name %1$s belongs to member %2$s: start with another --name,"
+                        + " or first run `etcdctl member remove %2$s` against another member")
                 .formatted(name, other.hex());
     }
 

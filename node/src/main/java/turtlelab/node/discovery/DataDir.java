@@ -123,8 +123,8 @@ public final class DataDir implements AutoCloseable {
         var snap = member().resolve("snap");
         if (Files.isDirectory(snap) || (Files.notExists(snap) && Files.exists(member().resolve("last-segment")))) {
             LOG.warn(
-                    "{} was {}, which has no effect: turtled keeps its data in state.mv. To purge"
-                            + " or restore this member, replace all of {}",
+                    "{} was {}, which has no effect: turtled keeps its data in state.mv."
+                            + " To purge or restore this member, replace all of {}",
                     snap,
                     Files.exists(snap) ? "replaced" : "moved away",
                     member());

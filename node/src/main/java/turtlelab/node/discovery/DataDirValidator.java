@@ -106,7 +106,7 @@ public final class DataDirValidator {
         wal.cutSegment().ifPresent(it -> lost(walDir.resolve(it) + " is truncated"));
         if (applied.index() < wal.before()) {
             throw new DataLossException(
-                    ("%s ends at entry %d, but the write-ahead log begins after %d:" + " one of them is lost")
+                    "%s ends at entry %d, but the write-ahead log begins after %d: one of them is lost"
                             .formatted(stateFile, applied.index(), wal.before()));
         }
         // A crash just after a snapshot was installed leaves the state ahead of the WAL.
@@ -114,8 +114,8 @@ public final class DataDirValidator {
                 .filter(it -> applied.index() > it.snapshotIndex())
                 .isPresent();
         if (fromWal && (applied.index() > last.index() || applied.term() > last.term())) {
-            lost(("the write-ahead log in %s ends at entry %d of term %d, but entry %d"
-                            + " of term %d was applied from it: entries were lost")
+            lost(("the write-ahead log in %s ends at entry %d of term %d, but entry %d of term %d was applied from it:"
+                            + " entries were lost")
                     .formatted(walDir, last.index(), last.term(), applied.index(), applied.term()));
         }
     }

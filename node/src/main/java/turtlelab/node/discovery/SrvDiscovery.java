@@ -39,8 +39,8 @@ public final class SrvDiscovery {
     public InitialMembers find(BootstrapFlags flags) throws InterruptedException {
         var wait = method.dnsWait();
         if (wait.expected() == 0) {
-            LOG.warn("without --discovery-srv-expect this node uses the current SRV records; if they"
-                    + " are incomplete, it bootstraps a separate cluster");
+            LOG.warn("without --discovery-srv-expect this node uses the current SRV records;"
+                    + " if they are incomplete, it bootstraps a separate cluster");
             return lookup().map(result -> initialMembers(result, flags)).orElseGet(this::lookupFailed);
         }
         var begin = clock.nanos();

@@ -48,7 +48,7 @@ public enum EtcdError {
     V2_FULL(RESOURCE_EXHAUSTED, "no memory for more v2 keys; delete some, or raise the heap (TURTLED_HEAP)"),
     ACCOUNTS_FULL(
             RESOURCE_EXHAUSTED,
-            "no memory for more users, roles or permissions; delete some, or raise the heap" + " (TURTLED_HEAP)"),
+            "no memory for more users, roles or permissions; delete some, or raise the heap (TURTLED_HEAP)"),
     TOO_MANY_ALARMS(RESOURCE_EXHAUSTED, "too many alarms; disarm some"),
 
     MEMBER_EXISTS(FAILED_PRECONDITION, "member ID already exist"),
@@ -84,8 +84,8 @@ public enum EtcdError {
     AUTH_OFF(FAILED_PRECONDITION, "authentication is not enabled"),
     AUTH_FAILED(INVALID_ARGUMENT, "authentication failed, invalid user ID or password"),
     NO_PERMISSION_GIVEN(INVALID_ARGUMENT, "permission not given"),
-    HAS_NO_PASSWORD(UNKNOWN.toStatus()
-            .withDescription("auth: authentication failed, password was given for no password" + " user")),
+    HAS_NO_PASSWORD(
+            UNKNOWN.toStatus().withDescription("auth: authentication failed, password was given for no password user")),
     CANNOT_SIGN(UNKNOWN.toStatus().withDescription("auth: token signing attempted with verify-only key")),
 
     /** etcd hands the client's error object back, which gRPC turns into Unknown (B.6). */

@@ -15,8 +15,8 @@ public final class ResponseLimitLog {
         if (error == EtcdError.ANSWER_TOO_LARGE
                 || error == EtcdError.ANSWERS_CROWDED
                 || error == EtcdError.READS_CROWDED) {
-            LOG.warn(("%s was refused: one response may hold %d MiB in memory, and all together"
-                            + " %d MiB; raise TURTLED_HEAP (`heap:` in lab.yaml)")
+            LOG.warn(("%s was refused: one response may hold %d MiB in memory, and all together %d MiB;"
+                            + " raise TURTLED_HEAP (`heap:` in lab.yaml)")
                     .formatted(call, HeapShares.MAX_RESPONSE >> 20, HeapShares.RESPONSES >> 20));
         }
         return error;

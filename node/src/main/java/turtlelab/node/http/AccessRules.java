@@ -42,7 +42,7 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
             GoHttpErrors.error(
                     request,
                     MISDIRECTED,
-                    ("host \"%s\" is not allowed: start this node with --host-whitelist=%s (the" + " list guards")
+                    "host \"%s\" is not allowed: start this node with --host-whitelist=%s (the list guards"
                                     .formatted(host, host)
                             + " against DNS rebinding)");
             return false;

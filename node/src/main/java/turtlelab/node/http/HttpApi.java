@@ -110,8 +110,8 @@ final class HttpApi {
                 .header("grpc-status", String.valueOf(Status.Code.UNIMPLEMENTED.value()))
                 .header(
                         "grpc-message",
-                        "gRPC needs HTTP/2, but this call came over HTTP/1; a proxy must offer only"
-                                + " h2 in ALPN, or pass TCP through");
+                        "gRPC needs HTTP/2, but this call came over HTTP/1;"
+                                + " a proxy must offer only h2 in ALPN, or pass TCP through");
     }
 
     private void admit(Context request) throws InterruptedException {
@@ -119,8 +119,7 @@ final class HttpApi {
             GoHttpErrors.error(
                     request,
                     400,
-                    "CommonName of client sending a request against gateway will be ignored and"
-                            + " not used as expected");
+                    "CommonName of client sending a request against gateway will be ignored and not used as expected");
             request.skipRemainingHandlers();
         } else if (!gateway.isStream(request.path()) && !bodies.admit(request)) {
             GoHttpErrors.error(request, 429, EtcdError.TOO_MANY_REQUESTS.text());

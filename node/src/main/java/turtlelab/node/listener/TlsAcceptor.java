@@ -53,11 +53,11 @@ final class TlsAcceptor implements AutoCloseable {
                 port.addresses().plain().contains(address)
                         ? routes
                         : List.of(rejecting(
-                                NO_TLS, "tls: first record does not look like a TLS" + " handshake; use https://")));
+                                NO_TLS, "tls: first record does not look like a TLS handshake; use https://")));
         all.add(
                 port.addresses().secure().contains(address)
                         ? new ProtocolRoute(TLS, this::begin)
-                        : rejecting(TLS, "tls: this port is plain; use http://, or let it listen on" + " https://"));
+                        : rejecting(TLS, "tls: this port is plain; use http://, or let it listen on https://"));
         return all;
     }
 

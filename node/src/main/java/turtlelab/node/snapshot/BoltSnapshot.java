@@ -16,10 +16,9 @@ import turtlelab.node.storage.StateSnapshotSink;
  * @param isBare whether it has no checksum, and so comes from a data dir
  */
 record BoltSnapshot(BoltFile file, boolean isBare) implements SnapshotContent {
-    private static final String MAY_LAG =
-            "this is a member's database, not a snapshot: it ends at index %d of the log. If the"
-                    + " member was killed or was behind, later writes are only in member/wal. To"
-                    + " include them, start it and use `etcdctl snapshot save`";
+    private static final String MAY_LAG = "this is a member's database, not a snapshot: it ends at index %d of the log."
+            + " If the member was killed or was behind, later writes are only in member/wal."
+            + " To include them, start it and use `etcdctl snapshot save`";
 
     @Override
     public SnapshotSummary check() throws IOException {

@@ -34,6 +34,6 @@ final class FileTypeDetector {
                         .lookingAt())
                 .map(Signature::description)
                 .findFirst()
-                .orElse("it is not an etcd or turtled snapshot, or it is encrypted, or its header" + " is damaged");
+                .orElse("it is not an etcd or turtled snapshot, or it is encrypted, or its header is damaged");
     }
 }

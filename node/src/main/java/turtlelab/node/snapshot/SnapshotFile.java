@@ -87,8 +87,8 @@ public final class SnapshotFile implements Closeable {
     private static FileChannel channel(Path path) throws IOException {
         if (Files.isDirectory(path)) {
             throw new InvalidSnapshotException(path
-                    + " is a folder: name a snapshot, the member/snap/db of a stopped"
-                    + " etcd, or the data dir of a stopped turtled");
+                    + " is a folder:"
+                    + " name a snapshot, the member/snap/db of a stopped etcd, or the data dir of a stopped turtled");
         }
         try {
             return FileChannel.open(path);

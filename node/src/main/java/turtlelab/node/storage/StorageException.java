@@ -20,9 +20,8 @@ public final class StorageException extends IOException {
                         + file
                         + " is damaged ("
                         + reason
-                        + "); remove this member from the cluster, move its data directory away and"
-                        + " add it again (in a lab: `labctl replace NAME`): it will fetch the state"
-                        + " from the others",
+                        + "); remove this member from the cluster, move its data directory away and add it again"
+                        + " (in a lab: `labctl replace NAME`): it will fetch the state from the others",
                 cause);
     }
 

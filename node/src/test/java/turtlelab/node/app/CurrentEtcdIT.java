@@ -119,7 +119,7 @@ class CurrentEtcdIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--experimental-initial-corrupt-check" + " --experimental-watch-progress-notify-interval=5s",
+                "--experimental-initial-corrupt-check --experimental-watch-progress-notify-interval=5s",
                 "--feature-gates=InitialCorruptCheck=true --watch-progress-notify-interval=5s",
                 "--feature-gates=AllAlpha=true --watch-progress-notify-interval=5s"
             })

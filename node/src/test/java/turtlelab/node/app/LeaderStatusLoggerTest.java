@@ -22,8 +22,8 @@ final class LeaderStatusLoggerTest {
     void missingMembersAreNamedWithTheReason() {
         var peers = List.of(peer(2, true, ""), peer(3, false, "connection refused"));
         assertThat(LeaderStatusLogger.noLeaderMessage(status(3), peers))
-                .isEqualTo("no leader yet: 2 of 3 members reachable, 2 needed; missing: 3 at"
-                        + " http://h3:2380 (connection refused)");
+                .isEqualTo("no leader yet: 2 of 3 members reachable, 2 needed; missing:"
+                        + " 3 at http://h3:2380 (connection refused)");
     }
 
     @Test

@@ -104,24 +104,23 @@ final class NodeConfigTest {
                 "--election-timeout=300|--election-timeout[300ms] should be at least as 5 times as"
                         + " --heartbeat-interval[100ms]",
                 "--election-timeout=60000|"
-                        + "--election-timeout[60000ms] is too long, and should be set less than"
-                        + " 50000ms",
+                        + "--election-timeout[60000ms] is too long, and should be set less than 50000ms",
                 "--heartbeat-interval=0|--heartbeat-interval must be >0 (set to 0ms)",
                 "--discovery=http://a/b --initial-cluster=a=http://h:1|"
-                        + "multiple discovery or bootstrap flags are set. Choose one of"
-                        + " \"initial-cluster\", \"discovery\" or \"discovery-srv\"",
+                        + "multiple discovery or bootstrap flags are set."
+                        + " Choose one of \"initial-cluster\", \"discovery\" or \"discovery-srv\"",
                 "--auto-compaction-mode=foo|unknown auto-compaction-mode \"foo\"",
                 "--listen-client-urls=https://127.0.0.1:1 --advertise-client-urls=https://h:1|"
-                        + "TLS key/cert (--cert-file, --key-file) must be provided for client url"
-                        + " https://127.0.0.1:1 with HTTPS scheme",
+                        + "TLS key/cert (--cert-file,"
+                        + " --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme",
                 "--listen-peer-urls=http://0.0.0.0:2380|" + "--initial-advertise-peer-urls is required",
                 "--listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=|"
-                        + "--advertise-client-urls must not be empty when --listen-client-urls"
-                        + " listens on every address (http://0.0.0.0:2379)",
+                        + "--advertise-client-urls must not be empty when --listen-client-urls listens on every address"
+                        + " (http://0.0.0.0:2379)",
                 "--discovery=ftp://a/b|discovery url must use http or https scheme",
                 "--discovery=http://a|invalid discovery url \"http://a\"",
                 "--discovery-srv-expect=3|--discovery-srv-expect without --discovery-srv",
-                "--discovery-srv=a.b --discovery-srv-expect=100|--discovery-srv-expect: use 1 to" + " 99",
+                "--discovery-srv=a.b --discovery-srv-expect=100|--discovery-srv-expect: use 1 to 99",
                 "--dns-server=h:99999|--dns-server: \"h:99999\" is not host:port",
                 "--listen-peer-urls=|--listen-peer-urls must name at least one URL",
                 "--log-level=loud|unknown log-level \"loud\"",
@@ -139,8 +138,8 @@ final class NodeConfigTest {
                 "--discovery-endpoints=h:1 --discovery-token=a/b|and a token without a slash",
                 "--discovery-endpoints=h:1 --discovery-token=t --discovery-cacert=/none|open /none",
                 "--join-user=root|--join-user: use USER:PASSWORD",
-                "--discovery-endpoints=h:1 --discovery-token=t --discovery-srv=a.b|multiple"
-                        + " discovery or bootstrap flags are set",
+                "--discovery-endpoints=h:1 --discovery-token=t"
+                        + " --discovery-srv=a.b|multiple discovery or bootstrap flags are set",
             })
     void v3DiscoveryNeedsEndpointsAndAToken(String args, String message) {
         assertRefused(args, message);

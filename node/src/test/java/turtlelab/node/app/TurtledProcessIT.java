@@ -61,8 +61,7 @@ final class TurtledProcessIT {
                         directory.resolve("notify.log"),
                         Map.of("NOTIFY_SOCKET", directory.resolve("notify").toString()),
                         node.flags(all))) {
-            assertThat(socket.next())
-                    .isEqualTo("READY=1\nSTATUS=serving clients on " + "http://" + node.host() + ":2379");
+            assertThat(socket.next()).isEqualTo("READY=1\nSTATUS=serving clients on http://" + node.host() + ":2379");
             assertThat(node.healthy()).isFalse();
             process.stop();
             assertThat(socket.next()).isEqualTo("STOPPING=1");

@@ -37,8 +37,8 @@ class RepositoryRulesTest {
         var good = "[a](b.md#labctl-up-a-lab-healed) [b](#why) [c](#why-1) [d](A.java#L1)";
         assertThat(rule.check(new SourceFile("docs/a.md", good))).isEmpty();
         assertThat(rule.check(new SourceFile("docs/a.md", "[a](b.md#how)\n[b](#why-2)")))
-                .hasToString("[docs/a.md:1: docs/b.md has no heading #how,"
-                        + " docs/a.md:2: docs/a.md has no heading #why-2]");
+                .hasToString(
+                        "[docs/a.md:1: docs/b.md has no heading #how, docs/a.md:2: docs/a.md has no heading #why-2]");
     }
 
     @Test
@@ -50,8 +50,8 @@ class RepositoryRulesTest {
     void aCommandThatCiDoesNotRunIsFound() {
         var page = "```sh\nlabctl up\n```\n```console\n$ a\n```\n```\n$ b\n```\n$ c";
         assertThat(ConsoleBlockRule.check(new SourceFile("docs/a.md", page)))
-                .hasToString("[docs/a.md:1: sh: nobody types it; console,"
-                        + " docs/a.md:8: a command, but its block is no console]");
+                .hasToString("[docs/a.md:1: sh: nobody types it; console, docs/a.md:8:"
+                        + " a command, but its block is no console]");
         assertThat(ConsoleBlockRule.check(new SourceFile("docs/decisions/a.md", page)))
                 .isEmpty();
     }

@@ -52,8 +52,7 @@ class TextRulesTest {
     @Test
     void aClockInACommentOrAStringIsNoClock() {
         var text = "/* Thread.sleep( */ // Math.random\n"
-                + "var a = \"System.nanoTime()\"; var b = '\"'; "
-                + "var c = \"\\\"Math.random\";";
+                + "var a = \"System.nanoTime()\"; var b = '\"'; var c = \"\\\"Math.random\";";
         assertThat(TextRules.injectedTimeAndRandomness(main(text))).isEmpty();
         assertThat(TextRules.injectedTimeAndRandomness(main("var c = '\\''; Thread.sleep(1); // '")))
                 .hasSize(1);

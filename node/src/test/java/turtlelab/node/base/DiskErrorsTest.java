@@ -21,8 +21,7 @@ class DiskErrorsTest {
         var failure = new IllegalStateException("writing failed", new UncheckedIOException(full));
         assertThat(DiskErrors.describe(failure, FOLDER))
                 .hasValue("the disk is full: /data/turtle1/member/state.mv: No space left on device;"
-                        + " free some space, then start this node again: nothing that was"
-                        + " acknowledged is lost");
+                        + " free some space, then start this node again: nothing that was acknowledged is lost");
     }
 
     @ParameterizedTest

@@ -100,7 +100,7 @@ class MetricsIT {
             var before = values(page(http));
             for (var request : List.of(
                     "grpc KV/Put key: \"a\" value: \"1\"",
-                    "grpc KV/Txn success { request_put { key: \"b\" } } success {" + " request_range { key: \"a\" } }",
+                    "grpc KV/Txn success { request_put { key: \"b\" } } success { request_range { key: \"a\" } }",
                     "grpc KV/DeleteRange key: \"a\"",
                     "grpc Maintenance/HashKV",
                     "GET /health",

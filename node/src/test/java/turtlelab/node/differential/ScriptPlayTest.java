@@ -85,8 +85,8 @@ class ScriptPlayTest {
 
     @Test
     void theMaskHidesOnlyValuesThatVary() {
-        var header = "header { cluster_id: 14841639068965178418 member_id: 10276657743932975437"
-                + " revision: 3 raft_term: 2 } count: 1";
+        var header = "header { cluster_id: 14841639068965178418 member_id: 10276657743932975437 revision: 3 raft_term:"
+                + " 2 } count: 1";
         assertThat(ResponseMask.apply(header)).isEqualTo("header { <ids> revision: 3 <term> } count: 1");
         assertThat(ResponseMask.apply(header.replace("178418", "178419"))).contains("14841639068965178419");
         assertThat(ResponseMask.apply("TTL: 60 keys: 1")).isEqualTo("TTL: 60 keys: 1");

@@ -68,8 +68,8 @@ class V3ScriptIT {
 
     /** etcd's server and gateway race to report a stream's deadline; the gateway usually wins. */
     private static OracleScript.Responder withOneDeadlineError(OracleScriptRunner runner) {
-        var error = "\"grpc_code\":%d,\"http_code\":%d,\"message\":\"context deadline"
-                + " exceeded\",\"http_status\":\"%s\"";
+        var error =
+                "\"grpc_code\":%d,\"http_code\":%d,\"message\":\"context deadline exceeded\",\"http_status\":\"%s\"";
         return request -> runner.response(request)
                 .replace(error.formatted(2, 500, "Internal Server Error"), error.formatted(4, 504, "Gateway Timeout"));
     }

@@ -81,8 +81,7 @@ final class BootstrapTest {
         var list = "turtle1=http://10.0.0.2:2380,turtle1=http://10.0.0.1:2380";
         assertThat(refusal(flags("turtle1", list, false)))
                 .isEqualTo("--initial-cluster has turtle1=http://10.0.0.1:2380 but missing from"
-                        + " --initial-advertise-peer-urls=http://10.0.0.2:2380"
-                        + " (len([\"http://10.0.0.2:2380\"]) !="
+                        + " --initial-advertise-peer-urls=http://10.0.0.2:2380 (len([\"http://10.0.0.2:2380\"]) !="
                         + " len([\"http://10.0.0.1:2380\" \"http://10.0.0.2:2380\"]))");
     }
 
@@ -96,24 +95,22 @@ final class BootstrapTest {
     void aUrlThatTwoMembersClaimIsRefused() {
         var list = "turtle1=http://10.0.0.2:2380,b=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, false)))
-                .isEqualTo(
-                        "initial cluster b=http://10.0.0.2:2380,turtle1=http://10.0.0.2:2380 has" + " duplicate url");
+                .isEqualTo("initial cluster b=http://10.0.0.2:2380,turtle1=http://10.0.0.2:2380 has duplicate url");
     }
 
     @Test
     void aBadUrlInTheListIsRefused() {
         assertThat(refusal(flags("turtle1", "foo", false)))
-                .isEqualTo("error setting up initial cluster: URL scheme must be http, https, unix, or" + " unixs: ");
+                .isEqualTo("error setting up initial cluster: URL scheme must be http, https, unix, or unixs: ");
     }
 
     /** A container's env file keeps quotes that a shell would strip. */
     @Test
     void quotationMarksInTheListAreNamedAsTheCause() {
         assertThat(refusal(flags("turtle1", "turtle1=\"http://10.0.0.2:2380\"", false)))
-                .isEqualTo("error setting up initial cluster: leave out the quotation marks, they"
-                        + " count as part of the value (parse"
-                        + " \"\\\"http://10.0.0.2:2380\\\"\":"
-                        + " first path segment in URL cannot contain colon)");
+                .isEqualTo("error setting up initial cluster:"
+                        + " leave out the quotation marks, they count as part of the value"
+                        + " (parse \"\\\"http://10.0.0.2:2380\\\"\": first path segment in URL cannot contain colon)");
         assertThat(refusal(flags("\"turtle1\"", THREE, false)))
                 .startsWith("leave out the quotation marks")
                 .contains("couldn't find local name \"\"turtle1\"\"");
@@ -142,9 +139,8 @@ final class BootstrapTest {
     @Test
     void joiningFailsWhenNoMemberResponds() {
         assertThat(refusal(flags("turtle1", THREE, true)))
-                .isEqualTo("no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch"
-                        + " cluster info from peer urls: could not retrieve cluster information"
-                        + " from the given URLs)");
+                .isEqualTo("no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch cluster info"
+                        + " from peer urls: could not retrieve cluster information from the given URLs)");
     }
 
     @Test
@@ -153,8 +149,8 @@ final class BootstrapTest {
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
                 .isEqualTo("--initial-cluster has turtle1=http://10.0.0.2:2380, which is not a member:"
-                        + " run `etcdctl member add turtle1 --peer-urls=http://10.0.0.2:2380`"
-                        + " first (error validating peerURLs: member count is unequal)");
+                        + " run `etcdctl member add turtle1 --peer-urls=http://10.0.0.2:2380` first"
+                        + " (error validating peerURLs: member count is unequal)");
     }
 
     @Test
@@ -165,8 +161,8 @@ final class BootstrapTest {
                 member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:2"));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
-                .isEqualTo("--initial-cluster lacks the member b=http://10.0.0.9:2380 (error"
-                        + " validating peerURLs: member count is unequal)");
+                .isEqualTo("--initial-cluster lacks the member b=http://10.0.0.9:2380 (error validating peerURLs:"
+                        + " member count is unequal)");
     }
 
     @Test
@@ -176,10 +172,9 @@ final class BootstrapTest {
                 member(new MemberId(8), "", "http://10.0.0.9:2380", ""));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
-                .isEqualTo("--initial-cluster lacks the member at http://10.0.0.9:2380, which was"
-                        + " added and never started, and has turtle1=http://10.0.0.2:2380,"
-                        + " which is not a member (error validating peerURLs: no match found"
-                        + " for existing member)");
+                .isEqualTo("--initial-cluster lacks the member at http://10.0.0.9:2380,"
+                        + " which was added and never started, and has turtle1=http://10.0.0.2:2380,"
+                        + " which is not a member (error validating peerURLs: no match found for existing member)");
     }
 
     @Test

@@ -54,8 +54,7 @@ class EtcdctlIT {
     @Test
     void listsMembersAndShowsTheStatus() throws Exception {
         assertThat(etcdctl("", "member", "list"))
-                .isEqualTo("8e9e05c52164694d, started, default, http://localhost:2380,"
-                        + " http://localhost:2379, false\n");
+                .isEqualTo("8e9e05c52164694d, started, default, http://localhost:2380, http://localhost:2379, false\n");
         assertThat(etcdctl("", "endpoint", "status")).contains(", 8e9e05c52164694d, 3.5.30, ", ", true, false, 2, ");
         assertThat(etcdctl("", "endpoint", "health")).contains("is healthy: successfully committed proposal");
     }

@@ -76,7 +76,7 @@ class OutcomeErrorsTest {
             delimiter = '|',
             value = {
                 "TIMED_OUT | etcdserver: request timed out",
-                "LEADER_LOST | etcdserver: request timed out, possibly due to previous leader" + " failure"
+                "LEADER_LOST | etcdserver: request timed out, possibly due to previous leader failure"
             })
     void anIndeterminateOutcomeIsUnavailable(Outcome.Reason reason, String text) {
         port.replica().failWithUnknown(reason);

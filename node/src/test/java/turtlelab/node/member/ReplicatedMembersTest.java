@@ -45,7 +45,7 @@ final class ReplicatedMembersTest {
         assertThat(add("http://10.10.10.12"))
                 .isEqualTo(new Response.Refused(
                         Rejection.BAD_MEMBER_URLS,
-                        "URL address does not have the form \"host:port\":" + " http://10.10.10.12"));
+                        "URL address does not have the form \"host:port\": http://10.10.10.12"));
         assertThat(members.add(List.of(), false).join())
                 .isEqualTo(new Response.Refused(Rejection.BAD_MEMBER_URLS, "no valid URLs given"));
     }

@@ -14,7 +14,7 @@ final class ConsensusMutations {
             new SourceMutation(
                     "the log is truncated before the state is durable",
                     "consensus/engine/EngineLoop.java",
-                    "Math.min(applied.durable(), unneeded); if (applied.durable() > durable" + " && upTo > released)",
+                    "Math.min(applied.durable(), unneeded); if (applied.durable() > durable && upTo > released)",
                     "unneeded; if (upTo > released)",
                     MutationDetector.simulator(NODE_STOPPED)),
             new SourceMutation(

@@ -51,8 +51,8 @@ final class ServiceMutations {
                     "a deposed leader still renews leases",
                     "lease/PrimaryLessor.java",
                     "return replica.readIndex() .thenApply(",
-                    "return CompletableFuture.completedFuture(new"
-                            + " Outcome.ReadIndex(Optional.empty(), false)).thenApply(",
+                    "return CompletableFuture.completedFuture(new Outcome.ReadIndex(Optional.empty(),"
+                            + " false)).thenApply(",
                     MutationDetector.test("lease.LessorTest#" + "aLeaderWithoutAQuorumAcknowledgesNoKeepalive")),
             new SourceMutation(
                     "a watcher one revision behind counts as synced",

@@ -110,7 +110,7 @@ public final class SrvCluster {
             }
             var ownUrl = own.get(address.get());
             if (ownUrl != null && !ownUrl.startsWith(scheme + "://")) {
-                problem(("bootstrap at %s://%s from DNS for %s has scheme mismatch with expected" + " peer %s")
+                problem("bootstrap at %s://%s from DNS for %s has scheme mismatch with expected peer %s"
                         .formatted(scheme, target.hostPort(), service, ownUrl));
                 return;
             }

@@ -104,7 +104,7 @@ final class FreshJoin {
         if (request.options().strategy() == JoinStrategy.PREPARE) {
             throw new AbortException(
                     Kind.USAGE,
-                    ("no member entry is prepared for %s: run `etcdctl member add %s" + " --peer-urls=%s` first")
+                    "no member entry is prepared for %s: run `etcdctl member add %s --peer-urls=%s` first"
                             .formatted(
                                     String.join(",", request.node().peerUrls()),
                                     request.node().name(),
@@ -122,8 +122,8 @@ final class FreshJoin {
         if (LoopbackUrls.unreachableByPeers(node, others.toList())) {
             throw new AbortException(
                     Kind.USAGE,
-                    ("cannot advertise loopback URL %s to members on other hosts: set"
-                                    + " --initial-advertise-peer-urls to a routable address")
+                    ("cannot advertise loopback URL %s to members on other hosts:"
+                                    + " set --initial-advertise-peer-urls to a routable address")
                             .formatted(String.join(",", node)));
         }
     }
@@ -188,8 +188,8 @@ final class FreshJoin {
             if (request.options().strategy() == JoinStrategy.ADD) {
                 throw new AbortException(
                         Kind.USAGE,
-                        ("the member %s is this node's stale entry: run `etcdctl member remove %s`,"
-                                        + " or join with --join-strategy replace")
+                        ("the member %s is this node's stale entry:"
+                                        + " run `etcdctl member remove %s`, or join with --join-strategy replace")
                                 .formatted(member.displayName(), member.hex()));
             }
             if (!sameUrl && detector().confirm(List.of(member), status).isEmpty()) {

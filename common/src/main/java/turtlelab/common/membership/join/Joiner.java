@@ -112,8 +112,8 @@ public final class Joiner {
         return scan.rejection().isPresent()
                 ? "%s. A new node cannot join now: check its certificates and login"
                         .formatted(scan.rejection().get())
-                : ("Cluster is down. A new node cannot join now. No member found through %s reports"
-                                + " a leader: start the members there")
+                : ("Cluster is down. A new node cannot join now."
+                                + " No member found through %s reports a leader: start the members there")
                         .formatted(where);
     }
 

@@ -28,8 +28,8 @@ record Rejoin(GatewayCluster cluster, MemberSource source, JoinRequest request, 
             if (node.storedId().isPresent()) {
                 return new Refused(
                         Kind.USAGE,
-                        ("this node was removed from the cluster: %x is no longer a member. To join"
-                                        + " again, clear its data dir first")
+                        ("this node was removed from the cluster: %x is no longer a member."
+                                        + " To join again, clear its data dir first")
                                 .formatted(node.storedId().get()));
             }
             journal.warn("no member has this node's name or URLs; using its data dir");

@@ -70,8 +70,7 @@ class SrvClusterTest {
     void onlyWhenBothServicesGiveNothingItFailsWithBothReasons() {
         assertThatThrownBy(() -> lookup("", "http://n1:2380"))
                 .isInstanceOf(DnsLookupException.class)
-                .hasMessage(
-                        "error querying DNS SRV records for _etcd-server-ssl no etcd-server-ssl; no" + " etcd-server");
+                .hasMessage("error querying DNS SRV records for _etcd-server-ssl no etcd-server-ssl; no etcd-server");
     }
 
     private record Zone(Map<String, List<SrvTarget>> services) implements Dns {

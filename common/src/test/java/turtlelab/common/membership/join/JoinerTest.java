@@ -163,7 +163,7 @@ class JoinerTest {
     void aFullClusterWithoutADeadMemberStaysAsItIs() throws InterruptedException {
         bootstrap(3);
         assertThat(refused(join(4, JoinStrategy.REPLACE), Kind.FULL))
-                .isEqualTo("full cluster and no dead member: raise --cluster-size, or remove a member" + " first");
+                .isEqualTo("full cluster and no dead member: raise --cluster-size, or remove a member first");
         assertThat(refused(join(4, JoinStrategy.ADD), Kind.FULL))
                 .startsWith("cluster is already full with 3 members: raise --cluster-size");
     }

@@ -68,7 +68,7 @@ final class DurabilityChecker {
             if (reply.seen().stream().noneMatch(it -> it.revision() >= rewrittenAt)) {
                 collector.violation(
                         AnomalyKind.LOST_WRITE,
-                        ("A write is lost: the last key was put at revision" + " %d, but a later read lacks that.")
+                        "A write is lost: the last key was put at revision %d, but a later read lacks that."
                                 .formatted(rewrittenAt),
                         rewriteLine,
                         line);

@@ -56,8 +56,8 @@ final class KeepAliveChecker {
                     && keepAlive.until() < lease.revokeSentAt()
                     && isAtLeader(keepAlive)
                     && servedGrants(keepAlive, valid.at())) {
-                var text = ("Lease %x expired although its keepalive was sent %s earlier to the"
-                                + " leader, which served other requests meanwhile.")
+                var text = ("Lease %x expired although its keepalive was sent %s earlier to the leader,"
+                                + " which served other requests meanwhile.")
                         .formatted(lease.id, RunTimeline.seconds(valid.at() - keepAlive.at()));
                 violations.violation(AnomalyKind.LATE_KEEPALIVE, text, valid.line(), entry.getKey());
             }

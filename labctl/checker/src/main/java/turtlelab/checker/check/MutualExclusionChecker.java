@@ -123,8 +123,8 @@ final class MutualExclusionChecker {
         int loss = model.last(key, Long.MAX_VALUE).map(it -> it.line).orElse(grant);
         return new Counterexample(
                 AnomalyKind.FENCED_WRITE,
-                "A client believed that it held the lock, but its lease had expired. Only the"
-                        + " fencing token, a comparison on the lock's key, stopped its write.",
+                "A client believed that it held the lock, but its lease had expired."
+                        + " Only the fencing token, a comparison on the lock's key, stopped its write.",
                 List.of(grant, loss, line));
     }
 

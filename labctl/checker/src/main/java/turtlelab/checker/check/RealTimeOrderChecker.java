@@ -107,7 +107,7 @@ final class RealTimeOrderChecker {
         } else {
             collector.violation(
                     AnomalyKind.STALE_REVISION,
-                    ("A watch delivered revision %d. A request that began after that got" + " revision %d.")
+                    "A watch delivered revision %d. A request that began after that got revision %d."
                             .formatted(event.revision(), span.revision()),
                     event.line,
                     span.line());
@@ -132,7 +132,7 @@ final class RealTimeOrderChecker {
     }
 
     private static String describe(RevisionSpan known, RevisionSpan late) {
-        return ("An operation completed at revision %d. A request that began after that got" + " revision %d.")
+        return "An operation completed at revision %d. A request that began after that got revision %d."
                 .formatted(known.revision(), late.revision());
     }
 }

@@ -89,7 +89,7 @@ final class RecoveryTimeChecker {
             if (period.lateFailure.at() < period.write.at()) {
                 collector.violation(
                         AnomalyKind.SLOW_RECOVERY,
-                        ("%s after healing the cluster still accepted no write; the limit is %s" + " (--recovery).")
+                        "%s after healing the cluster still accepted no write; the limit is %s (--recovery)."
                                 .formatted(
                                         RunTimeline.seconds(period.lateFailure.at() - since.getKey()),
                                         RunTimeline.seconds(limit)),

@@ -102,8 +102,8 @@ final class RegisterChecker {
                 collector.violation(
                         AnomalyKind.UNWRITTEN_VALUE,
                         (zone.writerLine != 0 && zone.written == Long.MAX_VALUE
-                                        ? "A value of %s was read, although its write was reported" + " as failed."
-                                        : "A value of %s was read before any client had written" + " it.")
+                                        ? "A value of %s was read, although its write was reported as failed."
+                                        : "A value of %s was read before any client had written it.")
                                 .formatted(key),
                         zone.writerLine,
                         zone.firstLine);

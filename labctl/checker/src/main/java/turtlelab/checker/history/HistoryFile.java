@@ -91,8 +91,8 @@ public record HistoryFile(Path file) implements History {
                 throw new CorruptException(
                         file,
                         number,
-                        "this line was changed or truncated, or one is missing before it; check the"
-                                + " file as it was recorded");
+                        "this line was changed or truncated, or one is missing before it;"
+                                + " check the file as it was recorded");
             }
             ended = startsWith(from, to, END);
             if (filter.accepts(number, startsWith(from, to, OPERATION) || startsWith(from, to, WATCH))) {

@@ -37,7 +37,7 @@ public record CheckVerdict(
             case UNPROVED, UNTRIED -> "No violation was found, but not every guarantee could be checked.";
             case KEPT -> {
                 if (faultsIneffective()) {
-                    yield "The faults had no effect: no election and no failed request. Try" + " stronger ones.";
+                    yield "The faults had no effect: no election and no failed request. Try stronger ones.";
                 }
                 yield timeline.faults().isEmpty()
                         ? "No violation was found, but no faults were injected."

@@ -3,12 +3,11 @@ package turtlelab.checker.result;
 /** A guarantee that etcd gives its clients. The constant names are keys of the JSON report. */
 public enum Guarantee {
     ANSWERS("Read consistency: every response matches the data at its revision."),
-    WRITES("Durability and at-most-once writes: an acknowledged write is applied exactly once, a"
-            + " failed one never."),
+    WRITES("Durability and at-most-once writes: an acknowledged write is applied exactly once, a failed one never."),
     ORDER("Linearizability: a read never returns data older than a completed write."),
     REGISTERS("Per-key linearizability: each key has one current value, checked without revisions."),
     WATCHES("Watch order and completeness: every watch delivers every change once, in order."),
-    REPLAY("Watch start: a watch delivers exactly the changes from its revision on, or reports a" + " compaction."),
+    REPLAY("Watch start: a watch delivers exactly the changes from its revision on, or reports a compaction."),
     PROGRESS("Watch progress: a notification follows all events up to its revision."),
     COMPACTION("Compaction: a revision is readable until it is compacted, and never afterwards."),
     LEASES("Lease TTL: a lease never expires early."),

@@ -90,7 +90,7 @@ public record LabAction(Type verb, List<String> words) {
         NAME("[A-Za-z0-9][A-Za-z0-9._-]{0,62}", "a name has letters, digits, '.', '_' and '-'"),
         NAMES("[A-Za-z0-9][A-Za-z0-9._,-]{0,999}", "name one or more nodes, with commas"),
         OFFER(
-                "(lesson|incident) start( [a-z0-9][\\w.-]*){0,2}( --draw \\d+)?( --engine" + " [a-z][\\w.@]*)?",
+                "(lesson|incident) start( [a-z0-9][\\w.-]*){0,2}( --draw \\d+)?( --engine [a-z][\\w.@]*)?",
                 "this is no offer of a lesson or incident"),
         NUMBER("[0-9]{1,18}", "expected a number"),
         TEXT("[^\\x00]{1,1000}", "a key, value or answer has 1 to 1000 characters");

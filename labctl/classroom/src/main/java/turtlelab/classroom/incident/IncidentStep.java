@@ -24,8 +24,8 @@ public record IncidentStep(
     private static final Pattern LAB_OPTION = Pattern.compile("--(lab|seat|driver|engine)[= ]\\S+ ?");
     private static final Pattern READ_ONLY_FLAG = Pattern.compile("-h|--help|--dry-run|--show");
     private static final Pattern MUTATING = Pattern.compile(
-            "(up|down|start|stop|restart|kill|pause|resume|add|replace|join|fault"
-                    + " (add|heal|script)|certs (create|renew|revoke|invalidate|spoil))( .*)?",
+            "(up|down|start|stop|restart|kill|pause|resume|add|replace|join|fault (add|heal|script)|certs"
+                    + " (create|renew|revoke|invalidate|spoil))( .*)?",
             Pattern.DOTALL);
     private static final String WRITES =
             "put|del|txn|compaction|defrag|move-leader|make-mirror|set|setdir|mk|mkdir|rm|rmdir"

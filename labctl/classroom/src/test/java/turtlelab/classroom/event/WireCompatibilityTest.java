@@ -26,8 +26,8 @@ class WireCompatibilityTest {
     @Test
     void eventTypesAndRoutesKeepTheirNames() {
         assertThat(names(LabEvent.class))
-                .contains(("lab node role patience log message flow members faults key unlisted clock"
-                                + " caption moment lesson")
+                .contains(("lab node role patience log message flow members faults key unlisted clock caption moment"
+                                + " lesson")
                         .split(" ", -1));
         assertThat(names(SeatMessage.class)).contains("join", "at", "help", "listen", "leave");
         assertThat(names(TeacherCommand.class)).contains("show", "export", "say", "reset", "lower", "dismiss");

@@ -182,10 +182,9 @@ class ViewServerTest {
     void everyResponseCarriesThePolicy(String path) throws IOException {
         assertThat(get(path).beginning().head())
                 .contains(
-                        "Content-Security-Policy: default-src 'none'; script-src 'self';"
-                                + " style-src 'self'; img-src 'self'; connect-src 'self';"
-                                + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
-                                + " require-trusted-types-for 'script'\n",
+                        "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src 'self';"
+                                + " img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none';"
+                                + " frame-ancestors 'none'; require-trusted-types-for 'script'\n",
                         "X-Content-Type-Options: nosniff",
                         "Referrer-Policy: no-referrer",
                         "Cross-Origin-Resource-Policy: same-origin")

@@ -29,11 +29,10 @@ public final class CloudDriver implements MachineDriver {
 
     public static final String NAME = "cloud";
 
-    private static final String NO_PUBLIC_ADDRESS =
-            "it has no public address. Unless this machine is in its network: `labctl down`, then"
-                    + " public-address: true in cloud.yaml";
+    private static final String NO_PUBLIC_ADDRESS = "it has no public address."
+            + " Unless this machine is in its network: `labctl down`, then public-address: true in cloud.yaml";
     private static final String SSH_HINT =
-            "check user and key-file in cloud.yaml, and allow port 22 from here in its security" + " groups";
+            "check user and key-file in cloud.yaml, and allow port 22 from here in its security groups";
 
     private final Path state;
     private final SystemdUnit unit;
@@ -134,7 +133,7 @@ public final class CloudDriver implements MachineDriver {
     public List<String> sshArgs(NodeSpec node) {
         var instance = instance(node)
                 .orElseThrow(() -> new MachineLostException(
-                        ("no instance of %s is running: `labctl up` creates" + " it").formatted(node.name())));
+                        "no instance of %s is running: `labctl up` creates it".formatted(node.name())));
         var args = new ArrayList<>(List.of(
                 ssh,
                 "-oBatchMode=yes",

@@ -56,8 +56,8 @@ record CloudProfile(
      */
     void checkAddress(NodeSpec node) {
         if (api.contains(".amazonaws.com") && node.vm().matches(".*[.](0[.][0-3]|255[.]255)")) {
-            throw LabException.invalid(("%s: AWS reserves %s in every subnet. Let the vm addresses in lab.yaml"
-                            + " begin at .4 or later, as in labs/cloud-lab.yaml")
+            throw LabException.invalid(("%s: AWS reserves %s in every subnet."
+                            + " Let the vm addresses in lab.yaml begin at .4 or later, as in labs/cloud-lab.yaml")
                     .formatted(node.name(), node.vm()));
         }
     }

@@ -72,7 +72,7 @@ record InstanceFleet(Ec2Client ec2, LaunchRequestStore requests, Ec2Client.Clock
     void terminate(List<NodeSpec> nodes) {
         if (!await(TERMINATE_TIMEOUT, () -> tryTerminate(nodes))) {
             throw LabException.unavailable(
-                    ("not confirmed terminated, and may still cost money: %s. Run `labctl down`" + " again")
+                    "not confirmed terminated, and may still cost money: %s. Run `labctl down` again"
                             .formatted(requests.of(nodes)));
         }
     }

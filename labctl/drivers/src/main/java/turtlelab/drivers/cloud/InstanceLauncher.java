@@ -15,7 +15,7 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
     void request() {
         if (!fleet.await(TIMEOUT, this::tryRequest)) {
             throw LabException.unavailable(
-                    ("another instance uses the address %s: terminate it, or choose another in" + " lab.yaml")
+                    "another instance uses the address %s: terminate it, or choose another in lab.yaml"
                             .formatted(node.vm()));
         }
     }

@@ -85,8 +85,7 @@ record ContainerCli(String program) {
                 ? new ContainerCli(program)
                 : find(String.valueOf(file.getFileName()), environment)
                         .orElseThrow(() -> new MachineLostException(("%s created this lab's containers but is missing:"
-                                        + " install it again, since only it can remove"
-                                        + " them")
+                                        + " install it again, since only it can remove them")
                                 .formatted(program)));
     }
 

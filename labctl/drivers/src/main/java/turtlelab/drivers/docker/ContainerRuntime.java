@@ -131,8 +131,8 @@ record ContainerRuntime(
         var existing = list("ps", "--all", "{{.Names}}");
         var networks = list("network", "ls", "{{.Name}}");
         if (existing.isEmpty() && networks.isEmpty() && !context.equals(context(environment))) {
-            throw new MachineLostException(("%s shows nothing of this lab to %s, but it was created by %s: take it down"
-                            + " with the same user and settings")
+            throw new MachineLostException(("%s shows nothing of this lab to %s, but it was created by %s:"
+                            + " take it down with the same user and settings")
                     .formatted(cli.program(), context(environment), context));
         }
         var ours =

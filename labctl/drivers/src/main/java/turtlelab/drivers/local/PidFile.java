@@ -23,8 +23,8 @@ public record PidFile(Path path) {
 
     /** A shell script that records its own process in $0, then execs "$@". */
     private static final String RECORD_AND_EXEC =
-            "{ [ -e /proc/$$/stat ] && cat /proc/$$/stat >\"$0.own\" && mv \"$0.own\" \"$0\"; }"
-                    + " 2>/dev/null; exec \"$@\"";
+            "{ [ -e /proc/$$/stat ] && cat /proc/$$/stat >\"$0.own\" && mv \"$0.own\" \"$0\"; } 2>/dev/null;"
+                    + " exec \"$@\"";
 
     /** Wraps a command so that it records itself in this file before it runs. */
     public List<String> wrap(List<String> tokens) {

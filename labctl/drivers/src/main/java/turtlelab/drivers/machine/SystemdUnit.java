@@ -56,17 +56,15 @@ public record SystemdUnit(Path state) {
      */
     public void launch(NodeSpec node, Shell shell, ShellCommand daemon) {
         var start = "{ [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
-                + " timeout 60 systemctl start %1$s; end=$?;"
-                + " [ $end -ne 0 ] || { echo %1$s: started; exit; };"
-                + " systemctl status --no-pager --lines=20 %1$s;"
-                + " [ $end -eq 124 ] || exit $end";
+                + " timeout 60 systemctl start %1$s; end=$?; [ $end -ne 0 ] || { echo %1$s: started; exit; };"
+                + " systemctl status --no-pager --lines=20 %1$s; [ $end -eq 124 ] || exit $end";
         var environment = ShellCommand.of(daemon.environmentLines()).commandLine();
         var script = start.formatted(NAME, SETTINGS, ENVIRONMENT, environment);
         var output = shell.run(ShellCommand.of("/bin/sh", "-c", script));
         append(startLog(node), output);
         if (output.exitCode() == NO_SUCH_UNIT) {
-            throw LabException.unavailable(("the machine %s has no turtled: its image was made without it; run"
-                            + " bootstrap/install.sh there, or `labctl down` and `up`")
+            throw LabException.unavailable(("the machine %s has no turtled: its image was made without it;"
+                            + " run bootstrap/install.sh there, or `labctl down` and `up`")
                     .formatted(node.name()));
         }
         if (!output.succeeded()) {
@@ -132,9 +130,8 @@ public record SystemdUnit(Path state) {
      * lines. Its environment comes last, since it overrides the file.
      */
     public static String effectiveSettings(Shell shell) {
-        var read = "cat /run/turtled/turtled.conf || cat /etc/turtled/turtled.conf; echo;"
-                + " pid=$(systemctl show --property=MainPID --value turtled);"
-                + " tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
+        var read = "cat /run/turtled/turtled.conf || cat /etc/turtled/turtled.conf; echo; pid=$(systemctl show"
+                + " --property=MainPID --value turtled); tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
         return shell.run(ShellCommand.of("/bin/sh", "-c", read)).out();
     }
 

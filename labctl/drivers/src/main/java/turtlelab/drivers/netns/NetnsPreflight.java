@@ -29,8 +29,8 @@ public final class NetnsPreflight {
         }
         var name = insideIpNetnsExec();
         if (name.isPresent()) {
-            return Optional.of(("`ip netns exec` hides the lab's namespaces from other processes: enter with"
-                            + " `nsenter --net=%s/%s` instead")
+            return Optional.of(("`ip netns exec` hides the lab's namespaces from other processes:"
+                            + " enter with `nsenter --net=%s/%s` instead")
                     .formatted(NAMESPACES, name.get()));
         }
         return HostTools.findMissing(environment, "ip", "nsenter");

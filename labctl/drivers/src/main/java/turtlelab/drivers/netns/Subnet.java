@@ -54,9 +54,9 @@ record Subnet(String prefix, String gateway) {
     void checkUnused() {
         var taken = conflictingLink();
         if (taken.isPresent()) {
-            throw LabException.refused(("this machine is on %s0/%d already, by its link %s: choose other vm addresses"
-                            + " in lab.yaml, take down the lab that has it, or run labctl in a network"
-                            + " namespace (nsenter --net=/run/netns/NAME labctl …)")
+            throw LabException.refused(("this machine is on %s0/%d already, by its link %s:"
+                            + " choose other vm addresses in lab.yaml, take down the lab that has it,"
+                            + " or run labctl in a network namespace (nsenter --net=/run/netns/NAME labctl …)")
                     .formatted(prefix, PREFIX_LENGTH, taken.get()));
         }
     }

@@ -68,8 +68,8 @@ public final class VagrantDriver implements MachineDriver {
 
     /** Whether {@code bootstrap/} has set up the machine's programs, host names and address. */
     private boolean isBootstrapped(NodeSpec node) {
-        var probe = "test -x /usr/bin/turtled && grep -q ' %s # turtlelab$' /etc/hosts"
-                + " && ip -o -4 addr | grep -q ' inet %s/'";
+        var probe = "test -x /usr/bin/turtled && grep -q ' %s # turtlelab$' /etc/hosts && ip -o -4 addr | grep"
+                + " -q ' inet %s/'";
         var command = ShellCommand.of("/bin/sh", "-c", probe.formatted(node.name(), node.vm()));
         try {
             return vagrant.hasMachines() && shell(node).run(command).succeeded();

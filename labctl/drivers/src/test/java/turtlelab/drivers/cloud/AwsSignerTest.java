@@ -23,8 +23,7 @@ class AwsSignerTest {
         var query = "Action=ListUsers&Version=2010-05-08";
         assertThat(new AwsSigner(KEY, "us-east-1/iam")
                         .sign(new AwsSigner.Request("GET", "/", query, new TreeMap<>(headers), "")))
-                .isEqualTo("AWS4-HMAC-SHA256"
-                        + " Credential=AKIDEXAMPLE/20150830/us-east-1/iam/aws4_request,"
+                .isEqualTo("AWS4-HMAC-SHA256 Credential=AKIDEXAMPLE/20150830/us-east-1/iam/aws4_request,"
                         + " SignedHeaders=content-type;host;x-amz-date, Signature="
                         + "5d672d79c15b13162d9279b0855cfba6789a8edb4c82c400e06b5924a6f2b5d7");
     }

@@ -145,8 +145,8 @@ class CloudDriverIT {
         assertThat(cloud.states()).containsExactly("etcd-1 running");
         cloud.refusal = "The image id '[ami-7]' does not exist";
         assertFails(TWO)
-                .hasMessage("the cloud refuses RunInstances: InvalidAMIID.NotFound: The image id"
-                        + " '[ami-7]' does not exist");
+                .hasMessage(
+                        "the cloud refuses RunInstances: InvalidAMIID.NotFound: The image id '[ami-7]' does not exist");
         cloud.busy = 99;
         assertFails(TWO).hasMessageContaining("RequestLimitExceeded");
         cloud.close();

@@ -23,8 +23,8 @@ import turtlelab.drivers.exec.ShellCommand;
 class MachineDiagnosisIT {
     private static final String STARTING = "Starting turtled.service - turtled, one node...\n";
     private static final String EXITED = "turtled.service: Main process exited, code=exited, status=1/FAILURE\n";
-    private static final String DENIAL = "avc:  denied  { execmem } for  pid=9 comm=\"java\""
-            + " scontext=system_u:system_r:init_t:s0 tclass=process permissive=";
+    private static final String DENIAL = "avc:  denied  { execmem }"
+            + " for  pid=9 comm=\"java\" scontext=system_u:system_r:init_t:s0 tclass=process permissive=";
 
     @TempDir
     Path bin;

@@ -100,8 +100,7 @@ class YamlFileTest {
         var file = folder.resolve("f.yaml");
         Files.write(file, "# für\ndriver: für".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> YamlFile.read(file))
-                .hasMessage(
-                        "%s:2: the characters of 'für' are in an unknown encoding: save the file as" + " UTF-8", file);
+                .hasMessage("%s:2: the characters of 'für' are in an unknown encoding: save the file as UTF-8", file);
     }
 
     @Test

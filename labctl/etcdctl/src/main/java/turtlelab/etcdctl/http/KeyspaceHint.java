@@ -66,7 +66,7 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
     }
 
     private static String hint(String what, String key, int api, String name) {
-        return ("hint: %1$s: ETCDCTL_API=%2$d etcdctl get %3$s%nhint:" + " for all commands: export ETCDCTL_API=%2$d")
+        return "hint: %1$s: ETCDCTL_API=%2$d etcdctl get %3$s%nhint: for all commands: export ETCDCTL_API=%2$d"
                 .formatted(what.formatted(key), api, name);
     }
 

@@ -67,10 +67,7 @@ public final class CtlErrors {
             return "\n" + endpoint + ": 2380 is the peer port; clients use 2379";
         }
         if (isNotGrpc) {
-            return "\n"
-                    + endpoint
-                    + ": this port does not serve gRPC: use a client URL, not that of peers or"
-                    + " metrics";
+            return "\n" + endpoint + ": this port does not serve gRPC: use a client URL, not that of peers or metrics";
         }
         var tlsError = TlsErrors.describe(failure.status().getCause());
         if (tlsError.isPresent()) {

@@ -111,7 +111,7 @@ final class CtlKvRequests {
         boolean hasEnd = flags.args().size() > 1;
         if (hasEnd && (isPrefix || isFrom)) {
             throw CtlErrors.badArguments(
-                    "too many arguments, only accept one argument when" + " `--prefix` or `--from-key` is set");
+                    "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
         }
         var key = ByteString.copyFromUtf8(flags.args().getFirst());
         if (isFrom) return CtlKeyRange.from(key);

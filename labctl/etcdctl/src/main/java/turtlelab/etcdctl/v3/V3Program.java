@@ -186,8 +186,8 @@ public final class V3Program {
         if (flags.has("data-dir")) {
             throw new CtlException(
                     CtlErrors.FAILED,
-                    "Error: only a running member defragments its files: start it and leave out"
-                            + " --data-dir; it goes on serving meanwhile");
+                    "Error: only a running member defragments its files: start it and leave out --data-dir;"
+                            + " it goes on serving meanwhile");
         }
         maintenance.defragment(endpoints.of(flags));
     }

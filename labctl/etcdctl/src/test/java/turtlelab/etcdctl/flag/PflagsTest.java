@@ -44,7 +44,7 @@ class PflagsTest {
         assertThatThrownBy(() -> parse("-z")).hasMessage("unknown shorthand flag: 'z' in -z");
         assertThatThrownBy(() -> parse("--write-out")).hasMessage("flag needs an argument: --write-out");
         assertThatThrownBy(() -> parse("--limit", "x"))
-                .hasMessage("invalid argument \"x\" for \"--limit\" flag:"
-                        + " strconv.ParseInt: parsing \"x\": invalid syntax");
+                .hasMessage(
+                        "invalid argument \"x\" for \"--limit\" flag: strconv.ParseInt: parsing \"x\": invalid syntax");
     }
 }

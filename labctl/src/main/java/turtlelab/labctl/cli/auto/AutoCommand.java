@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
         name = "auto",
         header = "Inspect and control the size and members of an automatic cluster.",
         description = {
-            "Hosts started with turtled's --seeds volunteer. The leader adds them until the cluster"
-                    + " has the desired size, and removes dead, leaving or surplus members. The quorum"
-                    + " guard checks each step first."
+            "Hosts started with turtled's --seeds volunteer."
+                    + " The leader adds them until the cluster has the desired size, and removes dead,"
+                    + " leaving or surplus members. The quorum guard checks each step first."
         },
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

@@ -17,8 +17,8 @@ import turtlelab.labctl.cli.support.SessionMixin;
 @Command(
         name = "size",
         header = "Show or set the desired number of members.",
-        description = "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is"
-                + " rejected instead of ignored.",
+        description = "The same as `etcdctl put /_mgmt/idealClusterSize N`,"
+                + " but an invalid value is rejected instead of ignored.",
         footer = {"%nExamples:", "  labctl auto size", "  labctl auto size 5"})
 final class AutoSizeCommand implements Callable<Integer> {
     @Mixin

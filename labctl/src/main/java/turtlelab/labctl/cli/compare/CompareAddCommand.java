@@ -12,8 +12,8 @@ import turtlelab.labctl.compare.MemberAddComparison;
 @Command(
         name = "add",
         header = "Grow from one node to two: as a voter, and as a learner first.",
-        description = "A voter counts toward the quorum as soon as it is added: writes stop until its"
-                + " daemon runs. A learner counts only after it has caught up.",
+        description = "A voter counts toward the quorum as soon as it is added: writes stop until its daemon runs."
+                + " A learner counts only after it has caught up.",
         footer = {
             "%nExamples:",
             "  labctl compare add",

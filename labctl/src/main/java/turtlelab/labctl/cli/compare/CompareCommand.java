@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "compare",
         header = "Run an operation in two ways, and chart the effect on clients.",
-        description = "Creates labs in a temporary folder on unused loopback addresses, writes to them"
-                + " ten times a second during the operation, and removes everything. Your lab"
-                + " is not touched.",
+        description = "Creates labs in a temporary folder on unused loopback addresses,"
+                + " writes to them ten times a second during the operation, and removes everything."
+                + " Your lab is not touched.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {CompareAddCommand.class, CompareStartCommand.class},
         footer = {

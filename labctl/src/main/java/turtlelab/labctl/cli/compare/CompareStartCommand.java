@@ -12,8 +12,8 @@ import turtlelab.labctl.compare.StartupComparison;
 @Command(
         name = "start",
         header = "Bootstrap a cluster: all nodes at once, and one after the other.",
-        description = "Reports the time to the first leader, from the first start and from the start that"
-                + " completed a quorum. No write succeeds until then.",
+        description = "Reports the time to the first leader,"
+                + " from the first start and from the start that completed a quorum. No write succeeds until then.",
         footer = {
             "%nExamples:",
             "  labctl compare start",

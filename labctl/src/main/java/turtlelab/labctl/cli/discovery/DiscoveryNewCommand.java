@@ -17,8 +17,8 @@ import turtlelab.labctl.cli.support.SessionMixin;
 @Command(
         name = "new",
         header = "Ask a discovery service for a new token and print its URL.",
-        description = "Works with labctl's own service, a turtled (which also serves /new), or any other"
-                + " service that implements etcd's discovery protocol.",
+        description = "Works with labctl's own service, a turtled (which also serves /new),"
+                + " or any other service that implements etcd's discovery protocol.",
         footer = {
             "%nExamples:",
             "  labctl discovery new --size 5",

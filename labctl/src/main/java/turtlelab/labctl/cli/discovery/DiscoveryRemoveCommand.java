@@ -12,8 +12,7 @@ import turtlelab.labctl.cli.support.SessionMixin;
 @Command(
         name = "rm",
         header = "Remove registrations from a token.",
-        description =
-                "Membership is not touched: this only corrects what later joiners will read. Safe" + " to repeat.",
+        description = "Membership is not touched: this only corrects what later joiners will read. Safe to repeat.",
         footer = {"%nExample:", "  labctl discovery rm http://127.0.0.1:8087/0123... 8e9e05c52164"})
 final class DiscoveryRemoveCommand implements Callable<Integer> {
 

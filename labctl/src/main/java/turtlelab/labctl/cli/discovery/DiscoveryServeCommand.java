@@ -17,8 +17,8 @@ import turtlelab.labctl.discovery.DiscoveryTokenStore;
         name = "serve",
         header = "Run a discovery service until Ctrl-C.",
         description = {
-            "It implements etcd's protocol: /new?size=N creates a token, and members register under"
-                    + " it. State is kept in memory, so a restart loses all tokens.",
+            "It implements etcd's protocol: /new?size=N creates a token, and members register under it."
+                    + " State is kept in memory, so a restart loses all tokens.",
             "%nThe fault flags make it slow, failing or stale, to show how nodes react."
         },
         footer = {

@@ -15,9 +15,8 @@ import turtlelab.labctl.dns.DnsConsistencyCheck;
 @Command(
         name = "check",
         header = "Compare the DNS records with the nodes they point to.",
-        description = "A domain must point to one cluster and to all of its members. Finds split"
-                + " bootstraps, stale and missing records, and nodes that do not respond. Exits"
-                + " with 7 when something is wrong.",
+        description = "A domain must point to one cluster and to all of its members. Finds split bootstraps,"
+                + " stale and missing records, and nodes that do not respond. Exits with 7 when something is wrong.",
         footer = {"%nExample:", "  labctl dns check --domain lab.test"})
 final class DnsCheckCommand implements Callable<Integer> {
 

@@ -23,11 +23,11 @@ import turtlelab.labctl.lab.LiveLab;
         name = "create",
         header = "Create and publish nodes, wait for every resolver, then start them.",
         description = {
-            "Each node gets a unique name and three records. No daemon starts before every node's"
-                    + " own resolver sees all records. When a step fails, everything is rolled back,"
-                    + " records first.",
-            "%n--one-by-one does it wrong on purpose: each node starts before the next is"
-                    + " published, and `labctl doctor` names the resulting clusters."
+            "Each node gets a unique name and three records."
+                    + " No daemon starts before every node's own resolver sees all records."
+                    + " When a step fails, everything is rolled back, records first.",
+            "%n--one-by-one does it wrong on purpose: each node starts before the next is published,"
+                    + " and `labctl doctor` names the resulting clusters."
         },
         footer = {
             "%nExamples:",

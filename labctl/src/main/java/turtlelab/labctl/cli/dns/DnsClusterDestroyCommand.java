@@ -15,8 +15,8 @@ import turtlelab.labctl.dns.StaleRecords;
 @Command(
         name = "destroy",
         header = "Remove the DNS records and the lab.",
-        description = "Removes the records first, and then those that earlier clusters have left in the"
-                + " domain. Safe to repeat.",
+        description = "Removes the records first, and then those that earlier clusters have left in the domain."
+                + " Safe to repeat.",
         footer = {"%nExample:", "  labctl dns-cluster destroy --domain lab.test"})
 final class DnsClusterDestroyCommand implements Callable<Integer> {
 

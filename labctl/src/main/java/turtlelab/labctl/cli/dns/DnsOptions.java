@@ -40,8 +40,8 @@ public final class DnsOptions {
             names = "--server",
             paramLabel = "HOST:PORT",
             defaultValue = DEFAULT_SERVER,
-            description = "The name server to query and update (default: ${DEFAULT-VALUE}); 'system' uses"
-                    + " this machine's resolver.")
+            description = "The name server to query and update (default: ${DEFAULT-VALUE});"
+                    + " 'system' uses this machine's resolver.")
     private String server = DEFAULT_SERVER;
 
     @Option(
@@ -54,8 +54,8 @@ public final class DnsOptions {
             names = "--provider",
             paramLabel = "NAME",
             defaultValue = "server",
-            description = "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read"
-                    + " from LABCTL_DNS_TOKEN, or LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
+            description = "The DNS provider: ${COMPLETION-CANDIDATES}."
+                    + " Cloudflare credentials are read from LABCTL_DNS_TOKEN, or LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
     private ProviderKind providerKind = ProviderKind.server;
 
     @Option(
@@ -119,8 +119,8 @@ public final class DnsOptions {
         var email = credential(environment, "LABCTL_DNS_EMAIL");
         var globalKey = credential(environment, "LABCTL_DNS_KEY");
         if (email.isEmpty() || globalKey.isEmpty()) {
-            throw OptionValues.invalid("set LABCTL_DNS_TOKEN to an API token that may edit the zone's records, or"
-                    + " LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
+            throw OptionValues.invalid("set LABCTL_DNS_TOKEN to an API token that may edit the zone's records,"
+                    + " or LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
         }
         return new CloudDnsProvider.Account(api, email, globalKey);
     }

@@ -25,8 +25,8 @@ import turtlelab.labctl.lab.LabFolder;
         name = "serve",
         header = "Run an authoritative name server for one domain until Ctrl-C.",
         description = {
-            "Serves UDP and TCP. It allows updates (RFC 2136) and zone transfers (AXFR) without a"
-                    + " key, so keep it on loopback or in the lab's network.",
+            "Serves UDP and TCP. It allows updates (RFC 2136) and zone transfers (AXFR) without a key,"
+                    + " so keep it on loopback or in the lab's network.",
             "%nThe fault flags make it slow, stale or lossy; so does `labctl fault` while it runs."
         },
         footer = {

@@ -23,11 +23,10 @@ import turtlelab.labctl.dns.DnsSync;
 @Command(
         name = "sync",
         header = "Update DNS to match the cluster's membership.",
-        description = "DNS is only read when a cluster starts, so nothing else keeps it up to date. Adds"
-                + " addresses before SRV records; removes SRV records, waits for their TTL,"
-                + " then removes addresses. The name server must not store its records in the"
-                + " cluster they point to (CoreDNS's etcd, SkyDNS): after an outage neither"
-                + " would find the other.",
+        description = "DNS is only read when a cluster starts, so nothing else keeps it up to date."
+                + " Adds addresses before SRV records; removes SRV records, waits for their TTL,"
+                + " then removes addresses. The name server must not store its records in the cluster they point to"
+                + " (CoreDNS's etcd, SkyDNS): after an outage neither would find the other.",
         footer = {
             "%nExamples:",
             "  labctl dns sync --domain lab.test",

@@ -20,9 +20,9 @@ import turtlelab.labctl.lab.LiveLab;
 @Command(
         name = "wait",
         header = "Wait until every node's own resolver sees all records.",
-        description = "Queries from the address of each node of the lab, or from those given, since"
-                + " resolvers may differ from this machine's view. Ready when both services"
-                + " have exactly N targets and each has an address.",
+        description = "Queries from the address of each node of the lab,"
+                + " or from those given, since resolvers may differ from this machine's view."
+                + " Ready when both services have exactly N targets and each has an address.",
         footer = {
             "%nExamples:",
             "  labctl dns wait --domain lab.test --expect 3",

@@ -35,9 +35,8 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "check",
         header = "Run a workload and check linearizability and other guarantees.",
-        description = "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees"
-                + " were kept, 7 if one was violated, 8 if the result is inconclusive (nothing"
-                + " proved).",
+        description = "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees were kept,"
+                + " 7 if one was violated, 8 if the result is inconclusive (nothing proved).",
         footer = {
             "%nExamples:",
             "  labctl check --for 60s --faults random",
@@ -96,7 +95,7 @@ public final class CheckCommand implements Callable<Integer> {
                 : Path.of("check-%tF-%<tH%<tM%<tS.jsonl".formatted(LocalDateTime.now(ZoneId.systemDefault())));
         var err = options.session().streams().err();
         try (var _ = CtrlCHandler.interruptsThisThread(
-                () -> err.println("labctl: interrupted; healing, then checking the" + " history"))) {
+                () -> err.println("labctl: interrupted; healing, then checking the history"))) {
             recording.record(
                     options,
                     resolve(file),

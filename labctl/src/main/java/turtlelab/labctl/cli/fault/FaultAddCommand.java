@@ -28,9 +28,8 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "add",
         header = "Inject a fault, in addition to the active ones.",
-        description = "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader,"
-                + " follower, followers, all, rest. Groups are separated by / or by a quoted"
-                + " |.",
+        description = "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader, follower,"
+                + " followers, all, rest. Groups are separated by / or by a quoted |.",
         modelTransformer = FaultAddCommand.NegativeAmounts.class,
         footer = {
             "%nExamples:",

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "fault",
         header = "Inject and heal network, process, disk, clock and DNS faults.",
-        description = "Faults accumulate, expire when their duration is over, and are removed by `labctl" + " down`.",
+        description = "Faults accumulate, expire when their duration is over, and are removed by `labctl down`.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {FaultAddCommand.class, FaultListCommand.class, FaultHealCommand.class, FaultScriptCommand.class},
         footer = {

@@ -21,9 +21,9 @@ import turtlelab.labctl.lab.LiveLab;
 @Command(
         name = "heal",
         header = "Heal faults, and bring their nodes back.",
-        description = "Killed nodes start and paused ones resume; a node whose files were damaged is"
-                + " replaced by a new member. A single active fault needs no number. A fault of"
-                + " an incident is healed only by its kind and node.",
+        description = "Killed nodes start and paused ones resume;"
+                + " a node whose files were damaged is replaced by a new member. A single active fault needs no number."
+                + " A fault of an incident is healed only by its kind and node.",
         footer = {
             "%nExamples:",
             "  labctl fault heal 2",
@@ -69,8 +69,8 @@ final class FaultHealCommand implements Callable<Integer> {
 
     private Predicate<Fault> named(LiveLab lab) {
         if (all || args.size() != 2) {
-            throw OptionValues.invalid("name numbers of `labctl fault list`, or one kind and one node: `labctl fault"
-                    + " heal delay turtle1`");
+            throw OptionValues.invalid(
+                    "name numbers of `labctl fault list`, or one kind and one node: `labctl fault heal delay turtle1`");
         }
         var kind = FaultKind.parse(args.getFirst());
         var name = args.getLast();

@@ -31,9 +31,8 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
         header = "List the active faults, all fault kinds, or the scripts.",
         footer = {"%nExamples:", "  labctl fault list", "  labctl fault list --kinds --engine etcd"})
 final class FaultListCommand implements Callable<Integer> {
-    private static final String INCIDENT_NOTICE =
-            "What the incident has broken is not listed. `labctl fault heal KIND NODE` repairs a"
-                    + " link or a clock that you can name.";
+    private static final String INCIDENT_NOTICE = "What the incident has broken is not listed."
+            + " `labctl fault heal KIND NODE` repairs a link or a clock that you can name.";
 
     @Mixin
     private final LabOptions options = new LabOptions();

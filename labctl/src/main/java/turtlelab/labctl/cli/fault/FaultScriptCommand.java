@@ -16,8 +16,8 @@ import turtlelab.labctl.fault.schedule.ScriptRunner;
 @Command(
         name = "script",
         header = "Run a fault script; its faults are healed at the end or on Ctrl-C.",
-        description = "A script has lines such as `at 10s: partition leader | rest, for 15s` and `at 30s:"
-                + " heal`. `labctl fault list --scripts` shows those that come with labctl.",
+        description = "A script has lines such as `at 10s: partition leader | rest, for 15s` and `at 30s: heal`."
+                + " `labctl fault list --scripts` shows those that come with labctl.",
         footer = {
             "%nExamples:",
             "  labctl fault script split-brain",

@@ -42,7 +42,7 @@ final class RecordOptions {
     @Option(
             names = "--faults",
             paramLabel = "SCRIPT",
-            description = "A script of faults: a file, `random`, or another of `labctl fault list" + " --scripts`.")
+            description = "A script of faults: a file, `random`, or another of `labctl fault list --scripts`.")
     private String faults = "";
 
     @Option(
@@ -54,9 +54,8 @@ final class RecordOptions {
 
     @Option(
             names = "--allow-destructive",
-            description = "With --endpoints, allow the workloads compaction, defragmentation, old-txn and"
-                    + " rewrite. They drop the history of all keys, block members, and corrupt"
-                    + " some etcd releases.")
+            description = "With --endpoints, allow the workloads compaction, defragmentation, old-txn and rewrite."
+                    + " They drop the history of all keys, block members, and corrupt some etcd releases.")
     private boolean allowDestructive;
 
     @Option(names = "--clients", paramLabel = "N", description = "Concurrent clients per member (default: 2).")
@@ -140,7 +139,7 @@ final class RecordOptions {
     private CheckTarget target(LabOptions lab) {
         if (!endpoints.isEmpty() && !faults.isEmpty()) {
             throw OptionValues.invalid(
-                    "--faults needs a lab: with --endpoints, break the cluster yourself while it is" + " checked");
+                    "--faults needs a lab: with --endpoints, break the cluster yourself while it is checked");
         }
         if (prefix.matches("/*")) {
             throw OptionValues.invalid("--prefix: use a name that nobody else uses, such as my-check/");

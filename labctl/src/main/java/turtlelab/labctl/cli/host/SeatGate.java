@@ -47,7 +47,7 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
         }
         if (measure(folder.toFile()) > MAX_BYTES) {
             throw new RefusedLineException(
-                    "your seat uses more than 2 GB: `labctl lesson stop` and `labctl down` free" + " it");
+                    "your seat uses more than 2 GB: `labctl lesson stop` and `labctl down` free it");
         }
     }
 

@@ -56,7 +56,7 @@ final class StartQueue {
             while (tickets.indexOf(ticket) >= slots) {
                 if (deadline.isOver()) {
                     throw LabException.unavailable(
-                            "the machine is too busy to start your lab: tell the trainer, and try" + " again");
+                            "the machine is too busy to start your lab: tell the trainer, and try again");
                 }
                 position.accept(tickets.indexOf(ticket) - slots + 1);
                 wait(Math.max(1, deadline.left().toMillis()));

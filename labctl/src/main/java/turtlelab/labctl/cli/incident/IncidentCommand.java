@@ -11,8 +11,8 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "incident",
         header = "Be on call: find and repair the hidden cause of a cluster's trouble.",
-        description = "Without a subcommand it shows the pager's message, the clock and the points so"
-                + " far. Use the ordinary labctl commands; read-only ones cost no points.",
+        description = "Without a subcommand it shows the pager's message, the clock and the points so far."
+                + " Use the ordinary labctl commands; read-only ones cost no points.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             IncidentListCommand.class,

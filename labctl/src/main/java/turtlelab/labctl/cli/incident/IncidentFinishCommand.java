@@ -14,9 +14,8 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "finish",
         header = "End the incident if it is repaired, and get the report.",
-        description = "It is repaired when all members serve, the cause is gone and no acknowledged write"
-                + " is missing. Otherwise this exits with 7, and the clock keeps running."
-                + " Trying costs no points.",
+        description = "It is repaired when all members serve, the cause is gone and no acknowledged write is missing."
+                + " Otherwise this exits with 7, and the clock keeps running. Trying costs no points.",
         footer = {"%nExamples:", "  labctl incident finish", "  labctl incident finish --give-up"})
 final class IncidentFinishCommand implements Callable<Integer> {
     @Mixin

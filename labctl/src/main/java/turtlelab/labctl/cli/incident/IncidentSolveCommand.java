@@ -11,8 +11,8 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "solve",
         header = "Watch labctl repair the incident; that costs all points.",
-        description = "It runs the commands that repair the incident's own cause. First fix anything else"
-                + " that you have broken.",
+        description = "It runs the commands that repair the incident's own cause."
+                + " First fix anything else that you have broken.",
         footer = {"%nExample:", "  labctl incident solve && labctl incident finish"})
 final class IncidentSolveCommand implements Callable<Integer> {
     @Mixin

@@ -29,10 +29,9 @@ import turtlelab.labctl.teach.lesson.LessonTarget;
 @Command(
         name = "start",
         header = "Create a cluster with a hidden fault, and start the clock.",
-        description = "The incident gets a new lab of three local processes: turtled, or real etcd with"
-                + " --engine etcd. An existing lab is removed, unless it holds keys of yours."
-                + " Existing machines are kept and used, and --replace allows deleting their"
-                + " data.",
+        description = "The incident gets a new lab of three local processes: turtled, or real etcd with --engine etcd."
+                + " An existing lab is removed, unless it holds keys of yours."
+                + " Existing machines are kept and used, and --replace allows deleting their data.",
         footer = {
             "%nExamples:",
             "  labctl incident start molasses",
@@ -137,9 +136,9 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (!options.requestedDriver().orElse(driver).equals(driver)) {
             throw LabException.refused(
                     machines.isPresent()
-                            ? "this lab has machines: leave --driver out to use them, or add --seat" + " 1"
-                            : "an incident runs in local processes or on existing machines: leave"
-                                    + " --driver out, or run `vagrant up` first");
+                            ? "this lab has machines: leave --driver out to use them, or add --seat 1"
+                            : "an incident runs in local processes or on existing machines:"
+                                    + " leave --driver out, or run `vagrant up` first");
         }
         if (machines.isPresent()) {
             return machines.get().withLab(engine.applyTo(machines.get().lab()));

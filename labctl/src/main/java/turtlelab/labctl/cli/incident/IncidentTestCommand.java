@@ -22,9 +22,8 @@ import turtlelab.labctl.teach.lesson.LessonTarget;
 @Command(
         name = "test",
         header = "Test that incidents can be set up and solved.",
-        description = "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must"
-                + " refuse, the solution must stay within par, and `finish` must accept. Exits"
-                + " with 7 when one fails.",
+        description = "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must refuse,"
+                + " the solution must stay within par, and `finish` must accept. Exits with 7 when one fails.",
         footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia ./my-incident"})
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";

@@ -14,9 +14,9 @@ import turtlelab.labctl.install.ShellSetupHints;
 @Command(
         name = "install",
         header = "Put labctl and its completion where your shell finds them.",
-        description = "Installs a link to this labctl in ~/.local/bin, and completion for bash, zsh and"
-                + " fish; as root for all users, in /usr/local. Other programs' files are left"
-                + " alone. Repeat it after an update, so that new commands are completed too.",
+        description = "Installs a link to this labctl in ~/.local/bin, and completion for bash, zsh and fish;"
+                + " as root for all users, in /usr/local. Other programs' files are left alone."
+                + " Repeat it after an update, so that new commands are completed too.",
         footer = {"%nExample:", "  labctl install"})
 public final class InstallCommand implements Callable<Integer> {
 

@@ -23,8 +23,7 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "up",
         header = "Start a kube-apiserver on the lab, and wait until it is ready.",
-        description =
-                "It comes from the PATH, listens on loopback, and has generated credentials. Safe" + " to repeat.",
+        description = "It comes from the PATH, listens on loopback, and has generated credentials. Safe to repeat.",
         footer = {
             "%nExamples:",
             "  labctl kube up",

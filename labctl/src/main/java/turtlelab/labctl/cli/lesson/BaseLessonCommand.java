@@ -107,8 +107,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     static LessonSession currentState(LessonController runner) throws InterruptedException {
         return runner.checker()
                 .check()
-                .orElseThrow(() -> OptionValues.invalid("no lesson runs here: begin with `labctl lesson start"
-                        + " first-cluster`, or see `labctl lesson list`"));
+                .orElseThrow(() -> OptionValues.invalid("no lesson runs here:"
+                        + " begin with `labctl lesson start first-cluster`, or see `labctl lesson list`"));
     }
 
     /** Checks the step, and counts that as an attempt. */

@@ -105,8 +105,8 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
                 Files.copy(Objects.requireNonNull(template), folder.resolve(file));
             }
         }
-        var advice = "Edit %1$s/lesson.yaml and %1$s/text.md. Then test it with `labctl %2$s test %1$s`,"
-                + " and try it with `labctl %2$s start %1$s`.";
+        var advice = "Edit %1$s/lesson.yaml and %1$s/text.md."
+                + " Then test it with `labctl %2$s test %1$s`, and try it with `labctl %2$s start %1$s`.";
         return advice.formatted(name.contains("/") ? name : "./" + name, kind());
     }
 

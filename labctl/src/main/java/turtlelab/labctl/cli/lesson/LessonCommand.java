@@ -10,8 +10,8 @@ import turtlelab.labctl.teach.lesson.LessonController;
         name = "lesson",
         header = "Learn on a real cluster: lessons on Raft and etcd that check what you did.",
         description = {
-            "A lesson creates its own lab, tells you what to try, and checks the cluster's state"
-                    + " and the requests that it served. Any client works.",
+            "A lesson creates its own lab, tells you what to try,"
+                    + " and checks the cluster's state and the requests that it served. Any client works.",
             "Without a subcommand it shows the current step."
         },
         synopsisSubcommandLabel = "[COMMAND]",

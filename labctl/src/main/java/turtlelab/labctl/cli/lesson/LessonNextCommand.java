@@ -11,8 +11,8 @@ import turtlelab.labctl.teach.lesson.LessonPrograms;
 @Command(
         name = "next",
         header = "Go on to the next step, or to the next lesson.",
-        description = "If the step is not done, it shows what is missing and exits with 7. Run it again"
-                + " to skip the step.",
+        description =
+                "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step.",
         footer = {"%nExample:", "  labctl lesson next"})
 final class LessonNextCommand extends BaseLessonCommand {
     @Mixin
@@ -59,8 +59,8 @@ final class LessonNextCommand extends BaseLessonCommand {
             return begin(next.get(), origin, target, replace.enabled, 1);
         }
         printer()
-                .print("That was the last lesson. `labctl lesson list` shows what you have"
-                        + " finished; `labctl lesson stop` takes the lab down.");
+                .print("That was the last lesson. `labctl lesson list` shows what you have finished;"
+                        + " `labctl lesson stop` takes the lab down.");
         return ExitCodes.OK;
     }
 }

@@ -50,7 +50,7 @@ final class LessonSolveCommand extends BaseLessonCommand {
             return ExitCodes.OK;
         }
         Stream.concat(failures.stream(), state.unmet().stream()).forEach(context()::showProgress);
-        context().showProgress("The lab is not as the solution expects: `labctl lesson retry` puts it" + " right.");
+        context().showProgress("The lab is not as the solution expects: `labctl lesson retry` puts it right.");
         return ExitCodes.CHECK_FAILED;
     }
 }

@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "start",
         header = "Begin a lesson: create its lab, and show its first step.",
-        description = "Its lab replaces the existing one. A lab with keys that no lesson created is left"
-                + " alone unless you pass --replace.",
+        description = "Its lab replaces the existing one."
+                + " A lab with keys that no lesson created is left alone unless you pass --replace.",
         footer = {
             "%nExamples:",
             "  labctl lesson start first-cluster",

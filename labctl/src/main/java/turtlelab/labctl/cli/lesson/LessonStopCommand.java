@@ -15,7 +15,7 @@ final class LessonStopCommand extends BaseLessonCommand {
     int execute() throws InterruptedException {
         new LessonController(context()).stop();
         store().dropNotice();
-        printer().print("No lesson runs any more. `labctl lesson list` shows how far you have" + " come.");
+        printer().print("No lesson runs any more. `labctl lesson list` shows how far you have come.");
         return ExitCodes.OK;
     }
 }

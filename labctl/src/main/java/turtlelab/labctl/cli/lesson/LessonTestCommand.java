@@ -23,10 +23,10 @@ import turtlelab.labctl.teach.lesson.LessonVerifier;
 @Command(
         name = "test",
         header = "Test lessons: each step fails before its solution, and passes after it.",
-        description = "Runs each lesson with its solutions, resets it, and runs it with each step's wrong"
-                + " attempt and alternative. A lesson that cannot run here is skipped with the"
-                + " reason. It uses a temporary folder, so your progress is kept; if a lab is"
-                + " running, use --seat. Exits with 7 when a lesson fails.",
+        description = "Runs each lesson with its solutions,"
+                + " resets it, and runs it with each step's wrong attempt and alternative."
+                + " A lesson that cannot run here is skipped with the reason. It uses a temporary folder,"
+                + " so your progress is kept; if a lab is running, use --seat. Exits with 7 when a lesson fails.",
         footer = {"%nExamples:", "  labctl lesson test", "  labctl lesson test quorum ./my-lesson --verbose --seat 9"})
 final class LessonTestCommand extends BaseLessonCommand {
     @Parameters(

@@ -19,11 +19,10 @@ import turtlelab.labctl.lab.action.AddNodeAction;
 @Command(
         name = "add",
         header = "Grow the cluster by one node: member add, create, start.",
-        description = "The node takes the addresses after those of the last one. It joins as a learner"
-                + " and is promoted when it has caught up, so writes never wait for it; if it"
-                + " does not start in time it is removed again. Refuses while the cluster is"
-                + " not healthy. `labctl compare add` shows what --voter does to a cluster of"
-                + " one.",
+        description = "The node takes the addresses after those of the last one."
+                + " It joins as a learner and is promoted when it has caught up, so writes never wait for it;"
+                + " if it does not start in time it is removed again. Refuses while the cluster is not healthy."
+                + " `labctl compare add` shows what --voter does to a cluster of one.",
         footer = {"%nExamples:", "  labctl add", "  labctl add turtle4 --voter"})
 public final class AddCommand implements Callable<Integer> {
 

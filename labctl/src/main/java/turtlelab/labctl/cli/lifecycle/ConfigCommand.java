@@ -21,7 +21,7 @@ import turtlelab.labctl.setting.SettingsFormatter;
 @Command(
         name = "config",
         header = "Print the settings file of a node, or of all.",
-        description = "Prints the file as it is on the node or, if the lab does not exist, as it would" + " be.",
+        description = "Prints the file as it is on the node or, if the lab does not exist, as it would be.",
         footer = {
             "%nExamples:",
             "  labctl config",

@@ -28,8 +28,8 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "doctor",
         header = "Diagnose what keeps the lab from working, and suggest fixes.",
-        description = "Checks Java, disk, memory, file limits, programs, ports, processes and what the"
-                + " driver needs; changes nothing. Exits with 7 when there is a problem.",
+        description = "Checks Java, disk, memory, file limits, programs, ports, processes and what the driver needs;"
+                + " changes nothing. Exits with 7 when there is a problem.",
         footer = {
             "%nExamples:",
             "  labctl doctor",
@@ -56,14 +56,14 @@ public final class DoctorCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FILE",
             description = "Write the findings, versions, configuration and recent logs to a new file"
-                    + " (default: labctl-doctor.txt), without keys or passwords. Prints its"
-                    + " path, and exits with 0 even if there is a problem.")
+                    + " (default: labctl-doctor.txt), without keys or passwords."
+                    + " Prints its path, and exits with 0 even if there is a problem.")
     private @Nullable String report;
 
     @Option(
             names = "--agenda",
             paramLabel = "FILE",
-            description = "Also check that each item of this agenda can run: a file, half-day or" + " full-day.")
+            description = "Also check that each item of this agenda can run: a file, half-day or full-day.")
     private @Nullable String agenda;
 
     @Option(

@@ -16,9 +16,9 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
 @Command(
         name = "down",
         header = "Take the lab down: stop every node, remove its data and logs.",
-        description = "Removes only what labctl created and recorded, including DNS records and the"
-                + " remains of an interrupted `labctl up`. Nodes that do not exit in time are"
-                + " killed. Safe to repeat.",
+        description = "Removes only what labctl created and recorded,"
+                + " including DNS records and the remains of an interrupted `labctl up`."
+                + " Nodes that do not exit in time are killed. Safe to repeat.",
         footer = {"%nExample:", "  labctl down"})
 public final class DownCommand implements Callable<Integer> {
 

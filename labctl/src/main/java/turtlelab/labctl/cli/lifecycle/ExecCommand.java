@@ -17,9 +17,8 @@ import turtlelab.labctl.lab.LiveLab;
 @CommandLine.Command(
         name = "exec",
         header = "Run a command on a node's machine.",
-        description = "The command finds ETCDCTL_ENDPOINTS (this node), LAB_NODE, LAB_ADDRESS and"
-                + " LAB_ENDPOINTS (all nodes) in its environment. Exits with the command's exit"
-                + " code.",
+        description = "The command finds ETCDCTL_ENDPOINTS (this node), LAB_NODE,"
+                + " LAB_ADDRESS and LAB_ENDPOINTS (all nodes) in its environment. Exits with the command's exit code.",
         footer = {
             "%nExamples:",
             "  labctl exec turtle1 -- etcdctl endpoint status",

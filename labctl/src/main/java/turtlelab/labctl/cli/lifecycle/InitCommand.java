@@ -27,8 +27,8 @@ import turtlelab.labctl.lab.LabFolder;
 @Command(
         name = "init",
         header = "Write a lab.yaml here, with a comment for each thing to change.",
-        description = "A lab needs no file: without one `labctl up` creates three turtles. If a lab.yaml"
-                + " exists, it is left unchanged and the exit code is 2.",
+        description = "A lab needs no file: without one `labctl up` creates three turtles."
+                + " If a lab.yaml exists, it is left unchanged and the exit code is 2.",
         footer = {"%nExamples:", "  labctl init", "  labctl init --nodes 5", "  labctl init --driver vagrant"})
 public final class InitCommand implements Callable<Integer> {
 
@@ -46,8 +46,8 @@ public final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--driver",
             paramLabel = "NAME",
-            description = "Where nodes run. For vagrant, the folder also gets a Vagrantfile and"
-                    + " everything that the machines install.")
+            description = "Where nodes run."
+                    + " For vagrant, the folder also gets a Vagrantfile and everything that the machines install.")
     private Optional<String> driver = Optional.empty();
 
     @Override

@@ -27,9 +27,9 @@ import turtlelab.labctl.render.TerminalTable;
 @Command(
         name = "labs",
         header = "List the labs on this machine: seat, user, health, folder.",
-        description = "Shows the labs of all users. Health is a question mark if nodes are not on their"
-                + " own loopback addresses, or require certificates; run `labctl status` in"
-                + " that lab's folder instead.",
+        description = "Shows the labs of all users."
+                + " Health is a question mark if nodes are not on their own loopback addresses,"
+                + " or require certificates; run `labctl status` in that lab's folder instead.",
         footer = {"%nExamples:", "  labctl labs", "  labctl labs --json"})
 public final class LabsCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

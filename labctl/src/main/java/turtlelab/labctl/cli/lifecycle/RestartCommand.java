@@ -23,10 +23,9 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "restart",
         header = "Stop nodes gracefully, then start them again from their data.",
-        description = "Returns when they are healthy; the timeout applies to stopping and starting"
-                + " separately. Settings from --set persist, for all nodes or for the named"
-                + " ones. With --binary or a version in --engine it is a rolling upgrade: one"
-                + " node at a time, the leader last.",
+        description = "Returns when they are healthy; the timeout applies to stopping and starting separately."
+                + " Settings from --set persist, for all nodes or for the named ones. With --binary or a version in"
+                + " --engine it is a rolling upgrade: one node at a time, the leader last.",
         footer = {
             "%nExamples:",
             "  labctl restart",

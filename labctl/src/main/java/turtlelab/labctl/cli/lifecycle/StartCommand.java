@@ -16,22 +16,22 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "start",
         header = "Start nodes, all at once, and wait until they are healthy.",
-        description = "Refuses while any node of the lab is not provisioned. Running nodes are left"
-                + " alone. On timeout it fails with the reason and the location of the logs.",
+        description = "Refuses while any node of the lab is not provisioned. Running nodes are left alone."
+                + " On timeout it fails with the reason and the location of the logs.",
         footer = {"%nExamples:", "  labctl start", "  labctl start turtle2 turtle3 --timeout 30"})
 public final class StartCommand extends NodeLifecycleCommand {
 
     @Option(
             names = "--force-new-cluster",
-            description = "After permanent quorum loss: start the one named node as a single-member"
-                    + " cluster, with its data. Applies to this start only.")
+            description = "After permanent quorum loss: start the one named node as a single-member cluster,"
+                    + " with its data. Applies to this start only.")
     private boolean forceNewCluster;
 
     @Option(
             names = "--data-from",
             paramLabel = "DIR",
-            description = "Start the one named node on a copy of this data dir, as `etcdutl snapshot"
-                    + " restore` creates it. The old data is kept.")
+            description = "Start the one named node on a copy of this data dir,"
+                    + " as `etcdutl snapshot restore` creates it. The old data is kept.")
     private @Nullable Path dataFrom;
 
     public StartCommand() {

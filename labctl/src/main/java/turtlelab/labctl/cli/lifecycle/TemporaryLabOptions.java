@@ -29,7 +29,7 @@ public final class TemporaryLabOptions {
     @Option(
             names = "--relay",
             paramLabel = "TRAFFIC",
-            description = "The traffic to route through the lab's relay: ${COMPLETION-CANDIDATES}" + " (default: all).")
+            description = "The traffic to route through the lab's relay: ${COMPLETION-CANDIDATES} (default: all).")
     private @Nullable RelayMode relay;
 
     public RelayMode relay() {

@@ -35,10 +35,10 @@ import turtlelab.labctl.provider.LabProvider;
 @Command(
         name = "up",
         header = "Create, provision and start the lab, and wait until it is healthy.",
-        description = "Creates what is missing and starts what is not running, so it is safe to repeat"
-                + " and also heals a lab in which nodes were killed or stopped. No daemon"
-                + " starts before all nodes are provisioned. Fails with the reason when the"
-                + " cluster is not healthy in time.",
+        description = "Creates what is missing and starts what is not running,"
+                + " so it is safe to repeat and also heals a lab in which nodes were killed or stopped."
+                + " No daemon starts before all nodes are provisioned."
+                + " Fails with the reason when the cluster is not healthy in time.",
         footer = {
             "%nExamples:",
             "  labctl up                          three nodes running turtled",
@@ -74,8 +74,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--relay",
             paramLabel = "TRAFFIC",
             description = "The traffic to route through the lab's relay, which network faults need:"
-                    + " ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's"
-                    + " next start.")
+                    + " ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's next start.")
     private @Nullable RelayMode relay;
 
     @Option(
@@ -93,8 +92,8 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--bump-revision",
             paramLabel = "N",
-            description = "With --from: begin N revisions later and mark them compacted, so that watchers"
-                    + " such as Kubernetes drop their caches.")
+            description = "With --from: begin N revisions later and mark them compacted,"
+                    + " so that watchers such as Kubernetes drop their caches.")
     private long bump;
 
     @Option(names = "--json", description = "Print the nodes as JSON.")
@@ -167,7 +166,7 @@ public final class UpCommand implements Callable<Integer> {
 
     private static LabException leaderless() {
         return LabException.unhealthy(
-                "all nodes are running, but there is no leader: try `labctl status`, `labctl" + " doctor`");
+                "all nodes are running, but there is no leader: try `labctl status`, `labctl doctor`");
     }
 
     private static String welcome(LiveLab lab, LabStatus status) {
@@ -195,7 +194,7 @@ public final class UpCommand implements Callable<Integer> {
                 StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
                 noSpace,
                 lab.lab().tls()
-                        ? "All ports require a certificate of this lab: see `labctl certs" + " show`."
+                        ? "All ports require a certificate of this lab: see `labctl certs show`."
                         : "Plain HTTP, no passwords: an insecure lab, on purpose.",
                 lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),
                 firstCommand(lab));

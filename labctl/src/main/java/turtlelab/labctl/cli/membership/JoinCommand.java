@@ -40,11 +40,12 @@ import turtlelab.labctl.join.JoinSettings;
         name = "join",
         header = "Prepare a cluster for a node, and print the node's start settings.",
         description = {
-            "Decides whether to bootstrap, join or rejoin the cluster; adds a new node as a member"
-                    + " according to the strategy, without risking the quorum; and prints settings for"
-                    + " turtled or etcd. Starts nothing. On failure nothing is printed to stdout.",
-            "%nExit codes: 0 ok, 1 usage, 2 the guard refused, 3 the cluster is full, 4 cluster or"
-                    + " service down, 6 another node is joining: try again."
+            "Decides whether to bootstrap, join or rejoin the cluster;"
+                    + " adds a new node as a member according to the strategy, without risking the quorum;"
+                    + " and prints settings for turtled or etcd. Starts nothing."
+                    + " On failure nothing is printed to stdout.",
+            "%nExit codes: 0 ok, 1 usage, 2 the guard refused, 3 the cluster is full, 4 cluster or service down,"
+                    + " 6 another node is joining: try again."
         },
         footer = {
             "%nExamples:",
@@ -78,7 +79,7 @@ public final class JoinCommand implements Callable<Integer> {
             names = "--dead-after",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description = "Treat a member as dead when unreachable for this long (default:" + " ${DEFAULT-VALUE}).")
+            description = "Treat a member as dead when unreachable for this long (default: ${DEFAULT-VALUE}).")
     private String deadAfter = "30s";
 
     @Option(
@@ -98,8 +99,8 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
-            description = "After printing, wait until the node has started and caught up, and promote it"
-                    + " to voting member.")
+            description =
+                    "After printing, wait until the node has started and caught up, and promote it to voting member.")
     private Optional<String> wait = Optional.empty();
 
     @Override
@@ -126,8 +127,8 @@ public final class JoinCommand implements Callable<Integer> {
         if (wait.isPresent() && result instanceof JoinResult.Join joined && !dryRun) {
             promote(joined, request, OptionValues.duration("--wait", wait.get()));
         } else if (result instanceof JoinResult.Join joined && joined.learner() && !dryRun) {
-            run.printErr(("%s joins as a learner: once it runs, `etcdctl member promote"
-                            + " %x` makes it a voter. With --no-learner it votes at once.")
+            run.printErr(("%s joins as a learner: once it runs, `etcdctl member promote %x` makes it a voter."
+                            + " With --no-learner it votes at once.")
                     .formatted(name, joined.id()));
         }
         return ExitCodes.OK;

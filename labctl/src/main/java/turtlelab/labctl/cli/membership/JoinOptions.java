@@ -51,7 +51,7 @@ final class JoinOptions {
     @Option(
             names = {"--initial-advertise-peer-urls", "-initial-advertise-peer-urls"},
             paramLabel = "URLS",
-            description = "Its peer URLs (http://localhost:2380)" + " [ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS].")
+            description = "Its peer URLs (http://localhost:2380) [ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS].")
     @Nullable
     String peerUrls;
 
@@ -65,25 +65,23 @@ final class JoinOptions {
     @Option(
             names = {"--join-strategy", "-join-strategy"},
             paramLabel = "STRATEGY",
-            description = "prepare: use a member entry added beforehand; add: add a member unless the"
-                    + " cluster is full; replace: replace this node's old member, or one dead"
-                    + " member of a full cluster; prune: remove all dead members first"
-                    + " (replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
+            description = "prepare: use a member entry added beforehand; add: add a member unless the cluster is full;"
+                    + " replace: replace this node's old member, or one dead member of a full cluster; prune:"
+                    + " remove all dead members first (replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
     @Nullable
     String strategy;
 
     @Option(
             names = {"--cluster-size", "-cluster-size"},
             paramLabel = "N",
-            description =
-                    "Maximum members; -1: from the discovery URL; 0: unlimited (-1)" + " [ELASTIC_ETCD_CLUSTER_SIZE].")
+            description = "Maximum members; -1: from the discovery URL; 0: unlimited (-1) [ELASTIC_ETCD_CLUSTER_SIZE].")
     @Nullable
     String clusterSize;
 
     @Option(
             names = {"--client-port", "-client-port"},
             paramLabel = "PORT",
-            description = "Client port of members that publish none (2379)" + " [ELASTIC_ETCD_CLIENT_PORT].")
+            description = "Client port of members that publish none (2379) [ELASTIC_ETCD_CLIENT_PORT].")
     @Nullable
     String clientPort;
 

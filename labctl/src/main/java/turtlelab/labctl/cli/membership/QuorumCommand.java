@@ -15,8 +15,8 @@ import turtlelab.labctl.quorum.QuorumCalculation;
 @Command(
         name = "quorum",
         header = "Calculate how many members may fail, and which change is safe.",
-        description = "Evaluates the steps in this order: remove dead members, remove live ones, add. An"
-                + " added member counts toward the quorum at once, even if it never starts."
+        description = "Evaluates the steps in this order: remove dead members, remove live ones, add."
+                + " An added member counts toward the quorum at once, even if it never starts."
                 + " Exits with 2 when a step is not safe.",
         footer = {
             "%nExamples:",

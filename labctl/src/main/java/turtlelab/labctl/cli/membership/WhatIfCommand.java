@@ -29,8 +29,8 @@ import turtlelab.labctl.quorum.QuorumWhatIf;
 @Command(
         name = "what-if",
         header = "Show what an action would do to the live cluster (a dry run).",
-        description = "Probes every member and consults the quorum guard. Exits with 2 when the cluster"
-                + " would lose its quorum.",
+        description = "Probes every member and consults the quorum guard."
+                + " Exits with 2 when the cluster would lose its quorum.",
         footer = {
             "%nExamples:",
             "  labctl what-if kill turtle2",

@@ -66,7 +66,7 @@ final class HostingOptions {
     @Option(
             names = "--idle-after",
             paramLabel = "DURATION",
-            description = "Release the lab of a seat without an open page after this long (default:" + " 30m).")
+            description = "Release the lab of a seat without an open page after this long (default: 30m).")
     private @Nullable String idleAfter;
 
     boolean isGiven() {
@@ -174,7 +174,7 @@ final class HostingOptions {
         if (publicUrl == null && where.getAddress().isLoopbackAddress()) {
             err.println("Only this machine can open the link. For others use --listen ADDRESS.");
         } else if (!link.startsWith("https:")) {
-            err.println("Traffic is not encrypted: anyone on this network can read it, and take over a" + " seat.");
+            err.println("Traffic is not encrypted: anyone on this network can read it, and take over a seat.");
             err.println("For HTTPS use --cert and --key, or a reverse proxy with --public-url.");
         }
     }

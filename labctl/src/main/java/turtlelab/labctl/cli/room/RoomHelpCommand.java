@@ -30,7 +30,7 @@ final class RoomHelpCommand extends BaseRoomCommand {
 
     static LabException inNoRoom() {
         return OptionValues.invalid(
-                "you are in no room: `labctl room join ADDRESS` joins one, and" + " `labctl room --help` explains it");
+                "you are in no room: `labctl room join ADDRESS` joins one, and `labctl room --help` explains it");
     }
 
     @Override

@@ -17,8 +17,8 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "host",
         header = "Host further seats on this machine, for a room that runs on another.",
-        description = "Prints a link of its own. Its seats appear in that room. Ctrl-C takes their labs"
-                + " down, and keeps seats and progress.",
+        description = "Prints a link of its own. Its seats appear in that room."
+                + " Ctrl-C takes their labs down, and keeps seats and progress.",
         footer = {"%nExample:", "  labctl room host 192.168.1.20 --code K7M-2QX --listen 192.168.1.21"})
 final class RoomHostCommand extends BaseRoomCommand {
     @Mixin

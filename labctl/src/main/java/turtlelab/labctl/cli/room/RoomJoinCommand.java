@@ -17,9 +17,9 @@ import turtlelab.drivers.exec.LabException;
 @Command(
         name = "join",
         header = "Take a seat in a teacher's room, and share your progress.",
-        description = "Runs in the background until `labctl room leave`, for 12 hours at most. It opens"
-                + " no port, and your lab does not depend on the room. Join again to change"
-                + " your name or what you allow; you keep your seat.",
+        description = "Runs in the background until `labctl room leave`, for 12 hours at most."
+                + " It opens no port, and your lab does not depend on the room."
+                + " Join again to change your name or what you allow; you keep your seat.",
         footer = {
             "%nExamples:",
             "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",

@@ -13,9 +13,9 @@ import turtlelab.labctl.teach.agenda.KitWriter;
 @Command(
         name = "kit",
         header = "Write one archive with all that an agenda needs without a network.",
-        description = "It holds labctl, turtled, Java, the agenda with its handout, and this machine's"
-                + " copies of the real programs that its lessons need. It runs on Linux on this"
-                + " kind of CPU.",
+        description = "It holds labctl, turtled, Java,"
+                + " the agenda with its handout, and this machine's copies of the real programs that its lessons need."
+                + " It runs on Linux on this kind of CPU.",
         footer = {"%nExample:", "  labctl room kit full-day turtle-lab.tar.gz"})
 final class RoomKitCommand extends BaseRoomCommand {
     @Parameters(index = "0", paramLabel = "AGENDA", description = "A file, half-day or full-day.")

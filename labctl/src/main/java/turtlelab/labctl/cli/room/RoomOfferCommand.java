@@ -8,8 +8,8 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 @Command(
         name = "offer",
         header = "Offer one lesson or incident to all seats of your room.",
-        description = "Each learner accepts it with a button in the view, or by running the command"
-                + " that is shown. Learners who join later get the latest offer too.",
+        description = "Each learner accepts it with a button in the view, or by running the command that is shown."
+                + " Learners who join later get the latest offer too.",
         footer = {
             "%nExamples:",
             "  labctl room offer lesson first-cluster",

@@ -12,8 +12,8 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 @Command(
         name = "say",
         header = "Send a message to all seats of your room, or to one.",
-        description = "Learners see it above their lesson, and at their next `labctl lesson`. A message"
-                + " to one seat lowers its hand.",
+        description = "Learners see it above their lesson, and at their next `labctl lesson`."
+                + " A message to one seat lowers its hand.",
         footer = {
             "%nExamples:",
             "  labctl room say 'Break until eleven.'",

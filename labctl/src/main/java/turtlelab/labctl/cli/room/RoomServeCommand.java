@@ -24,8 +24,8 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "serve",
         header = "Open a room, and see on a page who is at which lesson.",
-        description = "Runs until Ctrl-C, or until it has been idle for an hour. Seats and the join code"
-                + " survive a restart, in .lab-room/room.jsonl, for 24 hours.",
+        description = "Runs until Ctrl-C, or until it has been idle for an hour."
+                + " Seats and the join code survive a restart, in .lab-room/room.jsonl, for 24 hours.",
         footer = {
             "%nExamples:",
             "  labctl room serve --listen 192.168.1.20",
@@ -69,7 +69,7 @@ final class RoomServeCommand extends BaseRoomCommand {
     void run() throws InterruptedException {
         if (hosting.isGiven() && !hostsLabs) {
             throw OptionValues.invalid(
-                    "--seats, --class-port, --cert, --key, --public-url and --idle-after need" + " --host-labs");
+                    "--seats, --class-port, --cert, --key, --public-url and --idle-after need --host-labs");
         }
         var plan = Optional.ofNullable(agenda).map(this::loadAgenda);
         var address = address();
@@ -79,8 +79,8 @@ final class RoomServeCommand extends BaseRoomCommand {
                         HostingOptions.CLOSE_TIMEOUT,
                         () -> printErr(
                                 hostsLabs
-                                        ? "Closing the room, and taking its labs" + " down."
-                                        : "Closing the room. All labs keep" + " running."));
+                                        ? "Closing the room, and taking its labs down."
+                                        : "Closing the room. All labs keep running."));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
                 var _ = hostsLabs ? host(server, roster, plan) : null;

@@ -16,7 +16,7 @@ final class SharingNotices {
             Never: the commands that you type.\
             """;
     private static final String NO_DETAILS =
-            "and labctl's version. Never: keys, values, commands, addresses, host names," + " predictions.";
+            "and labctl's version. Never: keys, values, commands, addresses, host names, predictions.";
 
     private SharingNotices() {}
 
@@ -24,7 +24,7 @@ final class SharingNotices {
         var name = it.name().isEmpty() ? "without a name" : "as " + RoomText.escape(it.name());
         return List.of(
                 "You have seat %d in the room at %s, %s.".formatted(it.ticket().seat(), it.address(), name),
-                "You share: lesson and step, whether and when a step was met, how many checks and" + " hints you used,",
+                "You share: lesson and step, whether and when a step was met, how many checks and hints you used,",
                 it.sharesDetails() ? DETAILS : NO_DETAILS,
                 it.mayReset()
                         ? "The teacher may reset your lesson without asking."

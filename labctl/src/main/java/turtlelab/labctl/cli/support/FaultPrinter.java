@@ -23,8 +23,7 @@ public final class FaultPrinter {
     public static List<String> lines(LiveLab lab) {
         var faults = new FaultInjector(lab, ProgressReporter.silent())
                 .active().stream().map(it -> line(it, FaultStore.now()));
-        var warning = Stream.of(
-                        "The lab's fault daemon, which relays its links, has exited:" + " `labctl up` starts it.")
+        var warning = Stream.of("The lab's fault daemon, which relays its links, has exited: `labctl up` starts it.")
                 .filter(_ -> lab.faultDaemon().hasDied());
         return Stream.concat(faults, warning).toList();
     }

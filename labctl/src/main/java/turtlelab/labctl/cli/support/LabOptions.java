@@ -28,9 +28,8 @@ import turtlelab.labctl.render.ProgressReporter;
 public final class LabOptions {
 
     private static final String NO_LAB = "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
-    private static final String OTHER_MACHINES =
-            "This folder also has Vagrant machines, which are left alone. labctl takes them over"
-                    + " after `labctl down`; `vagrant destroy` removes them.";
+    private static final String OTHER_MACHINES = "This folder also has Vagrant machines, which are left alone."
+            + " labctl takes them over after `labctl down`; `vagrant destroy` removes them.";
 
     private static final String DEFAULT_LAB =
             "No lab.yaml here: creating the default lab. `labctl init` writes one to edit.";
@@ -190,8 +189,8 @@ public final class LabOptions {
         var lab = planned(count);
         if (folder().recorded().isEmpty()) {
             if (finder().hasOtherMachines(lab.lab())) {
-                throw LabException.refused("this folder has Vagrant machines: `labctl start` starts them, `labctl"
-                        + " down` destroys them; for a lab beside them add --seat 1");
+                throw LabException.refused("this folder has Vagrant machines: `labctl start` starts them,"
+                        + " `labctl down` destroys them; for a lab beside them add --seat 1");
             }
             int nodes = lab.lab().nodes().size();
             NodeCountOption.check("%d nodes in %s".formatted(nodes, location().file()), nodes);

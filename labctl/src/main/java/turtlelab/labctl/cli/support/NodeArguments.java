@@ -36,8 +36,8 @@ public final class NodeArguments {
         return new ClusterProbe(lab)
                 .settle()
                 .leader()
-                .orElseThrow(() ->
-                        LabException.unhealthy("there is no leader: `labctl up` starts the nodes that are" + " down"))
+                .orElseThrow(
+                        () -> LabException.unhealthy("there is no leader: `labctl up` starts the nodes that are down"))
                 .node();
     }
 }

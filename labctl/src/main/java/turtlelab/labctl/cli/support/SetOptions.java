@@ -20,9 +20,8 @@ public final class SetOptions {
     @Option(
             names = "--set",
             paramLabel = "FLAG=VALUE",
-            description = "Set a flag of etcd: quota-backend-bytes=16M for all nodes,"
-                    + " turtle2:log-level=debug for one. Without a value it is the default"
-                    + " again. May be repeated.")
+            description = "Set a flag of etcd: quota-backend-bytes=16M for all nodes, turtle2:log-level=debug for one."
+                    + " Without a value it is the default again. May be repeated.")
     private List<String> given = List.of();
 
     /**
@@ -37,7 +36,7 @@ public final class SetOptions {
         }
         if (lab.folder().recorded().isPresent()) {
             throw LabException.refused(
-                    ("this lab exists with other settings: `labctl restart %s` changes them and" + " keeps its data")
+                    "this lab exists with other settings: `labctl restart %s` changes them and keeps its data"
                             .formatted(asArguments()));
         }
         return lab.withLab(wanted);

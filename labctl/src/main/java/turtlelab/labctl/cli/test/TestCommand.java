@@ -31,9 +31,8 @@ import turtlelab.labctl.lab.ProgramLocator;
         name = "test",
         header = "Run Gherkin features against a cluster.",
         description = "Without an argument it runs the shipped health, member-add and failure features."
-                + " Scenarios get a temporary lab like that of lab.yaml. A feature file can run"
-                + " commands, so read it first. Exits with 7 if a scenario failed, and with 8"
-                + " if all were skipped.",
+                + " Scenarios get a temporary lab like that of lab.yaml. A feature file can run commands,"
+                + " so read it first. Exits with 7 if a scenario failed, and with 8 if all were skipped.",
         footer = {
             "%nExamples:",
             "  labctl test",
@@ -60,8 +59,8 @@ public final class TestCommand implements Callable<Integer> {
 
     @Option(
             names = "--running",
-            description = "Use the running lab. Its data is kept and injected faults are healed;"
-                    + " scenarios that would change more are skipped.")
+            description = "Use the running lab."
+                    + " Its data is kept and injected faults are healed; scenarios that would change more are skipped.")
     private boolean running;
 
     @Option(names = "--strict", description = "Fail if a scenario is skipped, or a process exits unexpectedly.")
@@ -147,7 +146,7 @@ public final class TestCommand implements Callable<Integer> {
         }
         if (temporary.isGiven()) {
             throw OptionValues.invalid(
-                    "--running takes the lab as it is: leave out --tls, --set, --relay and" + " --binary");
+                    "--running takes the lab as it is: leave out --tls, --set, --relay and --binary");
         }
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
@@ -157,9 +156,8 @@ public final class TestCommand implements Callable<Integer> {
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
     private int runInTestRunner() throws IOException {
         var launcher = ProgramLocator.testRunner()
-                .orElseThrow(() -> OptionValues.invalid("`labctl test` needs the package turtlelab-test,"
-                        + " which has Cucumber and Serenity: install"
-                        + " it"));
+                .orElseThrow(() -> OptionValues.invalid(
+                        "`labctl test` needs the package turtlelab-test, which has Cucumber and Serenity: install it"));
         var args = new ArrayList<>(List.of(launcher.toString()));
         args.addAll(Objects.requireNonNull(spec)
                 .root()

@@ -22,9 +22,9 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "env",
         header = "Print the variables that point etcdctl at the lab.",
-        description = "For a shell: eval \"$(labctl env)\". It exports the endpoints, in a TLS lab root's"
-                + " certificate, and a PATH that begins with the etcdctl of the lab's etcd. For"
-                + " turtled that is etcd 3.5's, if it is installed.",
+        description = "For a shell: eval \"$(labctl env)\". It exports the endpoints, in a TLS lab root's certificate,"
+                + " and a PATH that begins with the etcdctl of the lab's etcd."
+                + " For turtled that is etcd 3.5's, if it is installed.",
         footer = {"%nExamples:", "  labctl env", "  labctl env --client app --json"})
 public final class EnvCommand implements Callable<Integer> {
     private static final List<String> TLS_VARIABLES = List.of("ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY");
@@ -35,8 +35,8 @@ public final class EnvCommand implements Callable<Integer> {
     @Option(
             names = "--client",
             paramLabel = "NAME",
-            description = "Give a client of this name its own endpoints, on which `labctl fault add` can"
-                    + " inject network faults.")
+            description = "Give a client of this name its own endpoints,"
+                    + " on which `labctl fault add` can inject network faults.")
     private String client = "";
 
     @Option(names = "--json", description = "Print JSON.")

@@ -24,8 +24,8 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "tools",
         header = "List, install and remove releases of etcd and Kubernetes.",
-        description = "They are kept in ~/.cache/turtlelab/tools, and are used if a version is named or"
-                + " the PATH has no such program. Without a subcommand it lists them.",
+        description = "They are kept in ~/.cache/turtlelab/tools, and are used if a version is named"
+                + " or the PATH has no such program. Without a subcommand it lists them.",
         synopsisSubcommandLabel = "[COMMAND]",
         footer = {
             "%nExamples:",
@@ -88,7 +88,7 @@ public final class ToolsCommand implements Callable<Integer> {
                             names = "--from",
                             paramLabel = "URL|PATH",
                             defaultValue = "",
-                            description = "A mirror, etcd's archive, or a folder with the release's" + " files.")
+                            description = "A mirror, etcd's archive, or a folder with the release's files.")
                     String from,
             @Option(names = "--yes", description = "Do not ask first.") boolean yes)
             throws InterruptedException {

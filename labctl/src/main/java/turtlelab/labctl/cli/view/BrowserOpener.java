@@ -15,7 +15,7 @@ import turtlelab.labctl.provider.CliSession;
  */
 public final class BrowserOpener implements AutoCloseable {
     private static final String REDIRECT_PAGE =
-            "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle" + " Lab</title>";
+            "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle Lab</title>";
 
     private final CliSession session;
     private Optional<Path> redirectFile = Optional.empty();

@@ -30,8 +30,8 @@ record ReplayExporter(LabOptions options) {
         try {
             var events = RunRecording.read(ProgressStore.recordingOf(options.folder()));
             if (events.isEmpty()) {
-                throw LabException.refused("nothing is recorded: keep `labctl view` running while you work, or add"
-                        + " --for 1m to record now");
+                throw LabException.refused("nothing is recorded:"
+                        + " keep `labctl view` running while you work, or add --for 1m to record now");
             }
             AtomicFile.write(file, ReplayPage.render(events));
             err.printf("%s holds the run. It opens in any browser, without a network.%n", name);

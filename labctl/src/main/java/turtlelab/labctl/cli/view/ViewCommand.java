@@ -25,8 +25,8 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "view",
         header = "Show the cluster live in a browser, with buttons to break and heal it.",
-        description = "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an"
-                + " hour. It may be started before the lab.",
+        description = "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an hour."
+                + " It may be started before the lab.",
         footer = {
             "%nExamples:",
             "  labctl view",
@@ -70,8 +70,8 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--export",
             paramLabel = "FILE",
-            description = "Write what a view has recorded of this lab or lesson as one HTML file, and"
-                    + " exit. With --for, record that long first.")
+            description = "Write what a view has recorded of this lab or lesson as one HTML file, and exit."
+                    + " With --for, record that long first.")
     private @Nullable Path export;
 
     @Override

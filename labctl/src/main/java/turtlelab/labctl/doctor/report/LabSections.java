@@ -17,9 +17,8 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
             "/bin/sh",
             "-c",
             "PATH=$PATH:/usr/sbin:/sbin; grep ^PRETTY_NAME= /etc/os-release; uname -rm;"
-                    + " date -u; getenforce 2>/dev/null; grep -E '^(Mem|Swap)' /proc/meminfo;"
-                    + " df -h /; echo firewalld: $(systemctl is-active firewalld); ip -4 -brief"
-                    + " address; ip -4 route");
+                    + " date -u; getenforce 2>/dev/null; grep -E '^(Mem|Swap)' /proc/meminfo; df -h /; echo firewalld:"
+                    + " $(systemctl is-active firewalld); ip -4 -brief address; ip -4 route");
 
     ReportSection summary() {
         return new ReportSection("Lab", this::addSummary);

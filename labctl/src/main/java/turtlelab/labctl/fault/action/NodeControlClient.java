@@ -22,8 +22,8 @@ public record NodeControlClient(LiveLab lab, NodeSpec node) {
         } catch (IOException | CommandFailedException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    ("the lab control socket failed (%s): run `labctl restart %s`, after upgrading"
-                                    + " its turtled if that is older than labctl")
+                    ("the lab control socket failed (%s): run `labctl restart %s`,"
+                                    + " after upgrading its turtled if that is older than labctl")
                             .formatted(e.getMessage(), node.name()),
                     e);
         }

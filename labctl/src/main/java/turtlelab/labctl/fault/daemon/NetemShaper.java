@@ -106,8 +106,8 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
         var output = shell.run(script(wanted.orElse(List.of())));
         if (!output.succeeded()) {
             shell.run(script(List.of())); // tc has applied the lines before the failed one
-            throw LabException.unavailable(("tc fails (%s): the machine needs tc and the kernel module sch_netem, which"
-                            + " `bootstrap/dependencies.sh faults` or `vagrant provision` installs")
+            throw LabException.unavailable(("tc fails (%s): the machine needs tc and the kernel module sch_netem,"
+                            + " which `bootstrap/dependencies.sh faults` or `vagrant provision` installs")
                     .formatted(output.err().lines().findFirst().orElse("")));
         }
         return true;

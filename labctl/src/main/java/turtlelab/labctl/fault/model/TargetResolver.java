@@ -37,8 +37,7 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
                 || !clients.containsAll(spec.groups().getFirst())
                 || rest.anyMatch(clients::contains)) {
             throw new InvalidFaultException(
-                    "a client takes network faults, and comes first: `isolate app`, or `delay app /"
-                            + " turtle1 100ms`");
+                    "a client takes network faults, and comes first: `isolate app`, or `delay app / turtle1 100ms`");
         }
     }
 

@@ -53,7 +53,7 @@ final class ScriptParser {
         var line = LINE.matcher(text);
         if (!line.matches()) {
             throw new InvalidFaultException(
-                    "write `at 10s: isolate leader, for 5s`, `at 20s: heal`, `about: …` or" + " `workload: …`");
+                    "write `at 10s: isolate leader, for 5s`, `at 20s: heal`, `about: …` or `workload: …`");
         }
         var value = line.group(3);
         if (line.group(1) != null) {

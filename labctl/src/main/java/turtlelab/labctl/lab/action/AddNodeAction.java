@@ -71,7 +71,7 @@ public final class AddNodeAction {
         var leader = status.leader()
                 .map(NodeReport::node)
                 .orElseThrow(() -> LabException.refused(
-                        "the cluster has no leader, so no member can be" + " added: see `labctl status`"));
+                        "the cluster has no leader, so no member can be added: see `labctl status`"));
         var changer = new MemberEditor(lab, lab.client(leader));
         check(status, LabMembership.require(lab, leader));
         var cluster = changer.initialCluster(node);

@@ -20,8 +20,8 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
     private static final Duration COPY_TIMEOUT = Duration.ofHours(1);
 
     /** Prints the new place of the old data, if there is any. */
-    private static final String SET_ASIDE = "mkdir -p \"$0\" && if [ -e \"$0/member\" ]; then old=$(mktemp -d"
-            + " \"$0/replaced-XXXXXX\") && mv \"$0/member\" \"$old\" && echo \"$old\"; fi";
+    private static final String SET_ASIDE = "mkdir -p \"$0\" && if [ -e \"$0/member\" ];"
+            + " then old=$(mktemp -d \"$0/replaced-XXXXXX\") && mv \"$0/member\" \"$old\" && echo \"$old\"; fi";
 
     /** Copies the directory to the one node. */
     public void run(List<NodeSpec> nodes, Path restored) throws InterruptedException {
@@ -60,8 +60,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
                 restored + " is not a data dir: create it with `etcdutl snapshot restore`");
         require(
                 lab.lab().engine().dataDirError(restored).isEmpty(),
-                "it was restored for the other engine: use `labctl etcdutl` for turtled, and etcd's"
-                        + " own tool for etcd");
+                "it was restored for the other engine: use `labctl etcdutl` for turtled, and etcd's own tool for etcd");
         require(lab.process(nodes.getFirst()).isEmpty(), nodes.getFirst().name() + " is running: stop it first");
     }
 

@@ -16,8 +16,7 @@ public record LabCertificates(LiveLab lab) {
     /** All certificate subjects, nodes first. */
     public List<CertSubject> subjects() {
         if (!lab.authority().exists()) {
-            throw LabException.invalid(
-                    "this lab has no certificates: run `labctl up --tls`, or `labctl certs" + " create`");
+            throw LabException.invalid("this lab has no certificates: run `labctl up --tls`, or `labctl certs create`");
         }
         return Stream.concat(nodes().flatMap(it -> it.subjects().stream()), lab.authority().clients().stream())
                 .toList();

@@ -101,8 +101,7 @@ public final class ReplaceAction {
                         .filter(NodeReport::isActive)
                         .findFirst())
                 .orElseThrow(() -> LabException.refused(("no other member of the cluster is there to take %s's data"
-                                + " from: see `labctl status`, and start the others"
-                                + " with `labctl up`")
+                                + " from: see `labctl status`, and start the others with `labctl up`")
                         .formatted(node.name())))
                 .node();
     }

@@ -63,7 +63,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
 
     private static LabException none() {
         return LabException.invalid(
-                ("no loopback network is free for a temporary lab: port %d or %d is in use on every" + " address")
+                "no loopback network is free for a temporary lab: port %d or %d is in use on every address"
                         .formatted(Ports.STANDARD.client(), Ports.STANDARD.peer()));
     }
 

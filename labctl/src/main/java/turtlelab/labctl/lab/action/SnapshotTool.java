@@ -34,8 +34,8 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
         var turtled = isEtcd ? lab.programs().findTurtled() : Optional.of(program());
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
-            throw failure(("etcd cannot read %s. If an earlier build of turtled saved it, create a"
-                            + " turtled lab from it and save it again")
+            throw failure(("etcd cannot read %s. If an earlier build of turtled saved it,"
+                            + " create a turtled lab from it and save it again")
                     .formatted(file));
         }
         return warnings.lines().toList();

@@ -28,8 +28,7 @@ record KubeProcess(String name, Path home) {
         return programs.onPath(name)
                 .map(Path::toAbsolutePath)
                 .orElseThrow(() -> LabException.invalid(
-                        ("no %s on the PATH: run `labctl tools" + " install kubernetes` (for Linux only)")
-                                .formatted(name)));
+                        "no %s on the PATH: run `labctl tools install kubernetes` (for Linux only)".formatted(name)));
     }
 
     /** Starts it with a new log, unless it is running. */

@@ -22,9 +22,9 @@ import turtlelab.drivers.api.NodeSpec;
 public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clusters, boolean sharesClusterId) {
 
     private static final String RESTORE_AGAIN =
-            "save a snapshot of the node whose data you keep, then run `labctl down` and `labctl up"
-                    + " --from FILE`. To restore by hand, give each node its own --name and"
-                    + " --initial-advertise-peer-urls, and all the same --initial-cluster";
+            "save a snapshot of the node whose data you keep, then run `labctl down` and `labctl up --from FILE`."
+                    + " To restore by hand, give each node its own --name and --initial-advertise-peer-urls,"
+                    + " and all the same --initial-cluster";
 
     private record Node(NodeSpec spec, NodeStatus status) {
 

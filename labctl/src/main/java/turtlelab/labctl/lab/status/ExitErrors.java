@@ -15,15 +15,14 @@ final class ExitErrors {
     private static final int MAX_LENGTH = 400;
     private static final Pattern START =
             Pattern.compile("turtled \\S+ \\(etcd API |etcd Version: |\"msg\":\"Running: ");
-    private static final Pattern FATAL =
-            Pattern.compile("^panic: |\"level\":\"(fatal|panic)\"| C \\| |this node must stop|permanently"
-                    + " removed from the cluster|^Terminating due to java");
+    private static final Pattern FATAL = Pattern.compile("^panic: |\"level\":\"(fatal|panic)\"| C \\|"
+            + " |this node must stop|permanently removed from the cluster|^Terminating due to java");
     private static final Pattern ERROR = Pattern.compile("] ERROR |\"level\":\"error\"");
     private static final Pattern TIME = Pattern.compile("\\d\\d:\\d\\d:\\d\\d");
 
     /** Notices of the launcher and the JVM, and the stack trace of a warning. */
-    private static final Pattern HARMLESS = Pattern.compile(
-            "^(\\s|$|\\[?WARNING|NOTE: |Picked up |building |Caused by:" + " |[a-z]+\\.[\\w.$]+(: |$))");
+    private static final Pattern HARMLESS =
+            Pattern.compile("^(\\s|$|\\[?WARNING|NOTE: |Picked up |building |Caused by: |[a-z]+\\.[\\w.$]+(: |$))");
 
     private static final Pattern TEXT_HEADER = Pattern.compile("^\\S+ \\[[^]]*] [A-Z]+ \\w+ - |^\\S+ \\S+ [A-Z] \\| ");
 

@@ -77,9 +77,8 @@ public record NodeReport(
 
     /** What to do about a node that {@link #hasFailed}. */
     public String failureFix() {
-        var fix = "remove the cause and run `labctl start %1$s`; if it is the node's data, run"
-                + " `labctl replace %1$s`, or without a quorum of other members restore a"
-                + " snapshot";
+        var fix = "remove the cause and run `labctl start %1$s`; if it is the node's data, run `labctl replace %1$s`,"
+                + " or without a quorum of other members restore a snapshot";
         return fix.formatted(node.name());
     }
 

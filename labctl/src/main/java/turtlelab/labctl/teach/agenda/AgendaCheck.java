@@ -56,8 +56,7 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
                             ? Diagnostic.ok(what)
                             : Diagnostic.problem(
                                     what,
-                                    ("host at most %d seats here, and the others"
-                                                    + " with `labctl room host` elsewhere")
+                                    "host at most %d seats here, and the others with `labctl room host` elsewhere"
                                             .formatted(fit)));
         }
         return findings;

@@ -139,7 +139,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
 
     private static LabException unknown(Agenda.Item item) {
         return LabException.invalid(
-                ("the agenda names the %s '%s', which is neither built in nor in its pack:" + " see `labctl %s list`")
+                "the agenda names the %s '%s', which is neither built in nor in its pack: see `labctl %s list`"
                         .formatted(item.kind(), item.name(), item.kind()));
     }
 

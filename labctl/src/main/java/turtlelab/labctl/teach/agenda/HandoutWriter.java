@@ -41,9 +41,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
     public String render() {
         var title = plan.agenda().title() + (hasAnswers ? " (trainer's copy)" : "");
         var parts = new ArrayList<>(List.of(
-                "# " + title,
-                schedule(),
-                "Words in capitals, such as TURTLE1, stand for values of your own" + " lab."));
+                "# " + title, schedule(), "Words in capitals, such as TURTLE1, stand for values of your own lab."));
         for (var entry : plan.entries()) {
             for (var exercise : entry.exercises()) {
                 if (!exercise.isIncident()) {

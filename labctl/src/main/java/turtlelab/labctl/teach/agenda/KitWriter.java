@@ -90,8 +90,7 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
         }
         if (Files.notExists(kit.resolve("labctl/runtime"))) {
             throw LabException.unavailable(
-                    "this build has no Java runtime to include: write the kit on Linux, with a JDK"
-                            + " that has jlink");
+                    "this build has no Java runtime to include: write the kit on Linux, with a JDK that has jlink");
         }
         var bin = Files.createDirectory(kit.resolve("bin"));
         Files.setPosixFilePermissions(

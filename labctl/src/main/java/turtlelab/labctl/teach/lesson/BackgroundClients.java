@@ -25,7 +25,7 @@ record BackgroundClients(ProgressStore store) {
                 .filter(it -> client(it).process().isEmpty())
                 .findFirst()
                 .orElseThrow(() -> LabException.refused(
-                        MAX_CLIENTS + " commands run in the background: `labctl" + " lesson retry` ends them"));
+                        MAX_CLIENTS + " commands run in the background: `labctl lesson retry` ends them"));
         Files.createDirectories(home(number));
         client(number).launch(List.of(), command);
         return number;

@@ -20,7 +20,7 @@ public record LabReplacementGuard(LiveLab lab) {
         if (reason.isPresent()) {
             throw LabException.refused(reason.get()
                     + (lab.driver() instanceof MachineDriver
-                            ? ": pass --replace to delete the data of their cluster; the" + " machines stay"
+                            ? ": pass --replace to delete the data of their cluster; the machines stay"
                             : ": pass --replace to take the lab down, with all its data"));
         }
     }

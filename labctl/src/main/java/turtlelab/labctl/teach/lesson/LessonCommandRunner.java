@@ -105,8 +105,8 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
                 Optional.of(host.programs()
                         .onPath("kubectl")
                         .filter(_ -> new KubeControlPlane(lab()).exists())
-                        .orElseThrow(() ->
-                                new RefusedLineException("it needs kubectl on the PATH, and" + " `labctl kube up`")));
+                        .orElseThrow(
+                                () -> new RefusedLineException("it needs kubectl on the PATH, and `labctl kube up`")));
             default -> Optional.empty();
         };
     }

@@ -204,9 +204,8 @@ public final class LessonController {
             return;
         }
         if (machines.isPresent() && !target.onMachines()) {
-            throw LabException.refused("this lab runs on VMs, and a local lesson would destroy its machines: pass"
-                    + " --driver vagrant to use them, --seat 1 to leave them alone, or"
-                    + " --replace to destroy them");
+            throw LabException.refused("this lab runs on VMs, and a local lesson would destroy its machines:"
+                    + " pass --driver vagrant to use them, --seat 1 to leave them alone, or --replace to destroy them");
         }
         var existing = host.existingLab();
         // A lesson goes on with its own machines, and ends its own incident.

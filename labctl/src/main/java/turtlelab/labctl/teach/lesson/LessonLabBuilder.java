@@ -249,7 +249,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     LabException failed(String why) {
         var message = runner.lesson().isIncident()
                 ? "the incident cannot be set up, since %s%nSee `labctl doctor`, and retry."
-                : "the lesson's lab is not ready, since %s%n`labctl lesson retry` tries" + " again.";
+                : "the lesson's lab is not ready, since %s%n`labctl lesson retry` tries again.";
         return LabException.unavailable(message.formatted(why));
     }
 }

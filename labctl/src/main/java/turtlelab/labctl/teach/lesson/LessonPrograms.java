@@ -23,8 +23,7 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     /** Why the lesson cannot run here, with the fix; empty if it can. */
     public Optional<String> obstacle() {
         if (target.onMachines() && !suitsMachines()) {
-            return Optional.of(
-                    "it needs local processes: leave out --driver, and add --seat 1 to keep the" + " machines");
+            return Optional.of("it needs local processes: leave out --driver, and add --seat 1 to keep the machines");
         }
         if (target.engine() == Engine.ETCD
                 && !lesson.isIncident()
@@ -45,8 +44,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             return obstacle;
         }
         int count = machines.map(it -> it.lab().nodes().size()).orElse(0);
-        var advice = "it needs %d machines, and there are %d: create them with `TURTLES=%d vagrant up`,"
-                + " or leave out --driver";
+        var advice = "it needs %d machines, and there are %d:"
+                + " create them with `TURTLES=%d vagrant up`, or leave out --driver";
         return lesson.setups()
                 .map(LessonSetup::size)
                 .filter(it -> it != count)
@@ -101,10 +100,10 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             case TURTLED, LOCAL -> "it needs features that only turtled has: pass --engine turtled";
             case RESTORE -> "there is no etcdutl or etcdctl beside etcd: apt install etcd-client";
             case REVISION_BUMP ->
-                "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or" + " --engine turtled";
+                "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or --engine turtled";
             case KUBERNETES -> "it needs kube-apiserver and kubectl: run `labctl tools install kubernetes`";
             case ETCD_UPGRADE ->
-                "it needs two consecutive minor versions of etcd: run `labctl tools install" + " etcd@3.4 etcd@3.5`";
+                "it needs two consecutive minor versions of etcd: run `labctl tools install etcd@3.4 etcd@3.5`";
         };
     }
 

@@ -122,7 +122,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
 
     private String leaderUrl() {
         return endpoints.apply(view.leader()
-                .orElseThrow(() -> LabException.invalid("the cluster has no leader: bring a majority" + " back")));
+                .orElseThrow(() -> LabException.invalid("the cluster has no leader: bring a majority back")));
     }
 
     private static List<String> line(String fixed, String... more) {

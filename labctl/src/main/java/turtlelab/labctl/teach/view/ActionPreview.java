@@ -110,8 +110,7 @@ record ActionPreview(LabViewState view) {
                 .max()
                 .orElse(0);
         int quorum = voters().quorum();
-        var sentence = ("%s and %s would be partitioned. A candidate could get at most %d of the votes;"
-                        + " quorum is %d.")
+        var sentence = "%s and %s would be partitioned. A candidate could get at most %d of the votes; quorum is %d."
                 .formatted(one, other, votes, quorum);
         var left =
                 view.leader().filter(it -> it.equals(one) || it.equals(other)).map(it -> it.equals(one) ? other : one);

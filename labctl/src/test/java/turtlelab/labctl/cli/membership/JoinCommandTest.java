@@ -91,8 +91,8 @@ class JoinCommandTest {
                 "--name=n -o x --join-strategy=y|discovery-url must be set: give --discovery,",
                 "--name=n -o x --discovery=http://h|invalid discovery url \"http://h\"",
                 "--name=n -o x --discovery=ftp://h/t|discovery url must use http or https scheme",
-                "--name=n --join-strategy=y -o x --discovery=http://h/t|invalid output format"
-                        + " \"x\": use env, dropin, flags or json",
+                "--name=n --join-strategy=y -o x --discovery=http://h/t|invalid output format \"x\":"
+                        + " use env, dropin, flags or json",
                 "--name=n --join-strategy=y --discovery=http://h/t|invalid join strategy \"y\""
                         + ": use prepare, add, replace or prune",
                 "--name=n --discovery=http://h/t --seeds=http://h:1|--seeds: give one of them",

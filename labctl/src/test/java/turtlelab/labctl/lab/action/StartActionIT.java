@@ -149,7 +149,7 @@ class StartActionIT {
         start(List.of("turtle3"));
         assertThat(driver.running()).hasSize(1);
         assertThat(progress.told())
-                .contains("1 of 3 members run; a quorum needs 2: start more for a leader to be" + " elected");
+                .contains("1 of 3 members run; a quorum needs 2: start more for a leader to be elected");
     }
 
     /** As after {@code --force-new-cluster}: the lab has three nodes, the cluster one member. */

@@ -147,8 +147,7 @@ public final class AutoClusterHost implements AutoCloseable {
         } catch (IOException | GatewayException e) {
             warnOnChange(
                     e instanceof GatewayException error && error.isDenied()
-                            ? "the cluster rejects this host; check --join-user and"
-                                    + " --client-cert-file: "
+                            ? "the cluster rejects this host; check --join-user and --client-cert-file: "
                                     + e.getMessage()
                             : "the cluster does not respond: " + e.getMessage());
         }

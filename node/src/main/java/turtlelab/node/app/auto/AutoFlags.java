@@ -54,7 +54,7 @@ public final class AutoFlags {
     private static HostConfig host(FlagSettings settings) throws ConfigException {
         if (!settings.bool("enable-grpc-gateway")) {
             throw ConfigException.refused(
-                    "hosts of an automatic cluster need the gateway: leave out" + " --enable-grpc-gateway=false");
+                    "hosts of an automatic cluster need the gateway: leave out --enable-grpc-gateway=false");
         }
         for (var flag : List.of(
                 "initial-cluster", "discovery", "discovery-srv", "discovery-endpoints", "join-strategy", "wal-dir")) {

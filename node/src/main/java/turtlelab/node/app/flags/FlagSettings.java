@@ -179,8 +179,8 @@ public final class FlagSettings {
             } else if (commandLine.containsKey(flag)) {
                 throw ConfigException.refused("conflicting environment variable \""
                         + flag.variable()
-                        + "\" is shadowed by corresponding command-line flag (either unset"
-                        + " environment variable or disable flag)");
+                        + "\" is shadowed by corresponding command-line flag"
+                        + " (either unset environment variable or disable flag)");
             } else if (!variable.getValue().isEmpty()) {
                 put(flag, variable.getValue(), "");
             }

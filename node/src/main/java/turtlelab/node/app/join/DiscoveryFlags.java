@@ -42,7 +42,7 @@ public final class DiscoveryFlags {
             return elastic(
                     settings,
                     source.orElseThrow(() -> ConfigException.refused(
-                            "--join-strategy needs --discovery, --discovery-srv or" + " --seeds to find the members")));
+                            "--join-strategy needs --discovery, --discovery-srv or --seeds to find the members")));
         }
         if (source.isPresent()) {
             return source.get();
@@ -80,8 +80,8 @@ public final class DiscoveryFlags {
                 .toList();
         var token = settings.text("discovery-token");
         if (endpoints.isEmpty() || !token.matches("[^/\\s]+")) {
-            throw ConfigException.refused("--discovery-endpoints and --discovery-token go together: client URLs of a"
-                    + " running cluster, and a token without a slash");
+            throw ConfigException.refused("--discovery-endpoints and --discovery-token go together:"
+                    + " client URLs of a running cluster, and a token without a slash");
         }
         return new DiscoveryMethod.V3Keys(endpoints, token, credentials);
     }

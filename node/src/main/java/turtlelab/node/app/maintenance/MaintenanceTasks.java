@@ -50,10 +50,9 @@ public final class MaintenanceTasks {
         var differing = config.checkAtStart() ? InitialCorruptionCheck.differing(replica, peers) : Set.of();
         return differing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(("%s found data inconsistency with peers %s: the data of one of them is"
-                                + " damaged. Compare them with 'etcdctl endpoint hashkv --cluster',"
-                                + " and replace the one that differs: remove it, wipe its data dir,"
-                                + " add it again")
+                : Optional.of(("%s found data inconsistency with peers %s: the data of one of them is damaged."
+                                + " Compare them with 'etcdctl endpoint hashkv --cluster',"
+                                + " and replace the one that differs: remove it, wipe its data dir, add it again")
                         .formatted(replica.self(), differing));
     }
 }

@@ -53,7 +53,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         var host = text("cert-allowed-hostname");
         if (!name.isEmpty() && !host.isEmpty()) {
             throw ConfigException.refused(
-                    ("AllowedCN and AllowedHostname are mutually" + " exclusive (cn=\"%s\", hostname=\"%s\")")
+                    "AllowedCN and AllowedHostname are mutually exclusive (cn=\"%s\", hostname=\"%s\")"
                             .formatted(name, host));
         }
         return new ClientCertPolicy(text("crl-file"), name, host, !settings.bool("peer-skip-client-san-verification"));
@@ -69,8 +69,8 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         }
         throw ConfigException.refused(
                 ofPeers
-                        ? ("cannot listen on TLS for %s:%d: KeyFile and CertFile are not presented"
-                                        + " (--peer-cert-file, --peer-key-file)")
+                        ? ("cannot listen on TLS for %s:%d:"
+                                        + " KeyFile and CertFile are not presented (--peer-cert-file, --peer-key-file)")
                                 .formatted(url.get().host(), url.get().port())
                         : "TLS key/cert (--cert-file, --key-file) must be provided for client url "
                                 + url.get()
@@ -87,7 +87,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         boolean wantsTls = !given().equals(TlsFiles.NONE) || bool("auto-tls") || bool("client-cert-auth");
         for (var url : listening()) {
             if (wantsTls && !url.secure() && !url.isSocketFile()) {
-                all.add(("The scheme of %s url %s is HTTP: certificates are ignored there; use" + " https://")
+                all.add("The scheme of %s url %s is HTTP: certificates are ignored there; use https://"
                         .formatted(side(), url));
             }
         }
@@ -114,8 +114,8 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         }
         return Optional.of(
                 ofPeers
-                        ? "--peer-client-cert-auth has no effect with --peer-auto-tls: peers are" + " not authenticated"
-                        : "--client-cert-auth accepts only the system's CAs; set" + " --trusted-ca-file");
+                        ? "--peer-client-cert-auth has no effect with --peer-auto-tls: peers are not authenticated"
+                        : "--client-cert-auth accepts only the system's CAs; set --trusted-ca-file");
     }
 
     private boolean generatesCertificate() {

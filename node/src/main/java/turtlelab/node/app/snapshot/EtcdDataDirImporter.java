@@ -147,9 +147,8 @@ public record EtcdDataDirImporter(Path data, Path wal) {
     }
 
     private IOException refusal(String reason) {
-        return new IOException(("%s is the data dir of etcd itself, and %s: restore a snapshot of that etcd, or"
-                        + " stop it and run `turtled snapshot restore %s --skip-hash-check --data-dir"
-                        + " NEW`")
+        return new IOException(("%s is the data dir of etcd itself, and %s: restore a snapshot of that etcd,"
+                        + " or stop it and run `turtled snapshot restore %s --skip-hash-check --data-dir NEW`")
                 .formatted(data, reason, database()));
     }
 

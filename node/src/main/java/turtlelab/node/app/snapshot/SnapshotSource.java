@@ -77,8 +77,8 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
         }
         Files.delete(copy);
         boolean isComplete = log.filter(it -> it.last().index() <= applied).isPresent();
-        var warning = "%s: its state ends at index %d of the log, and later writes may be only in its"
-                + " WAL. To include them, start the member and use `etcdctl snapshot save`";
+        var warning = "%s: its state ends at index %d of the log, and later writes may be only in its WAL."
+                + " To include them, start the member and use `etcdctl snapshot save`";
         return new SnapshotSource(
                 file, isComplete ? List.of() : List.of(warning.formatted(member, applied)), Optional.of(work));
     }
@@ -96,7 +96,7 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
         }
         return DirectoryLock.tryAcquire(member)
                 .orElseThrow(() -> new IOException(
-                        ("a turtled runs on %s: stop it," + " or use `etcdctl snapshot save`").formatted(member)));
+                        "a turtled runs on %s: stop it, or use `etcdctl snapshot save`".formatted(member)));
     }
 
     /** Empty if the WAL is elsewhere or damaged. */

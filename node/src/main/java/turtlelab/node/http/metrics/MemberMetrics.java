@@ -47,7 +47,7 @@ public final class MemberMetrics {
     private void identity(ServerInfo info) {
         metrics.info(
                 "etcd_server_id",
-                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current" + " ID.",
+                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
                 "server_id",
                 replica.self()::hex);
         metrics.info(
@@ -57,7 +57,7 @@ public final class MemberMetrics {
                 info::version);
         metrics.info(
                 "etcd_cluster_version",
-                "Which version is running. 1 for 'cluster_version' label with current cluster" + " version",
+                "Which version is running. 1 for 'cluster_version' label with current cluster version",
                 "cluster_version",
                 () -> majorAndMinor(info.clusterVersion(replica.state().clusterVersion())));
     }

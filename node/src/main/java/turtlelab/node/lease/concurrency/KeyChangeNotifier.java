@@ -77,7 +77,7 @@ final class KeyChangeNotifier implements AutoCloseable {
                 follow();
             }
         } catch (RuntimeException bug) {
-            LOG.error("lock and election notifications stopped after an internal error; restart this" + " member", bug);
+            LOG.error("lock and election notifications stopped after an internal error; restart this member", bug);
             throw bug;
         }
     }

@@ -47,9 +47,8 @@ final class CorruptionAlarms {
             return;
         }
         if (member.isNone()) {
-            LOG.error("members' data differ, and no majority agrees: compare them with 'etcdctl"
-                    + " endpoint hashkv --cluster', decide whose data are right, and replace"
-                    + " the others with 'labctl replace NODE'");
+            LOG.error("members' data differ, and no majority agrees: compare them with 'etcdctl endpoint hashkv"
+                    + " --cluster', decide whose data are right, and replace the others with 'labctl replace NODE'");
         } else if (replica.state().members().find(member).isPresent()) {
             LOG.error("the data of member {} differ from the majority's; {}", member, fix(member));
         }
@@ -86,9 +85,9 @@ final class CorruptionAlarms {
     /** Instructions for replacing a corrupt member, with labctl or manually. */
     String fix(MemberId member) {
         var name = replica.state().members().find(member).map(MemberInfo::name).orElse("");
-        var text = "replace it with 'labctl replace %s', or by hand: 'etcdctl member remove %s', stop"
-                + " it, wipe its data dir, 'etcdctl member add %s --peer-urls=URL', and"
-                + " start it with --initial-cluster-state=existing";
+        var text = "replace it with 'labctl replace %s', or by hand:"
+                + " 'etcdctl member remove %s', stop it, wipe its data dir, 'etcdctl member add %s --peer-urls=URL',"
+                + " and start it with --initial-cluster-state=existing";
         return text.formatted(name, member, name);
     }
 }

@@ -53,7 +53,7 @@ final class LocalCorruptionHandler {
     private void markCorrupt() {
         if (!gate.isCorrupt()) {
             LOG.error(
-                    "the data of this member differ from the majority's, so it serves no" + " clients; {}",
+                    "the data of this member differ from the majority's, so it serves no clients; {}",
                     alarms.fix(replica.self()));
         }
         gate.markCorrupt();

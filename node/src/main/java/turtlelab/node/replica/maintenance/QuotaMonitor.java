@@ -118,10 +118,9 @@ public final class QuotaMonitor {
         var memory = replica.view().memory();
         if (memory.data().exceeds(limits.data)) {
             LOG.warn(
-                    "no space: the {} keys in the history use {} MB of heap, leases {} MB and v2"
-                            + " keys {} MB (limit {} together), and long keys {} MB off-heap (limit"
-                            + " {}); delete or revoke some, compact and disarm the alarm, or give this"
-                            + " member a larger heap (TURTLED_HEAP)",
+                    "no space: the {} keys in the history use {} MB of heap, leases {} MB and v2 keys {} MB"
+                            + " (limit {} together), and long keys {} MB off-heap (limit {}); delete or revoke some,"
+                            + " compact and disarm the alarm, or give this member a larger heap (TURTLED_HEAP)",
                     replica.view().kv().keys(),
                     memory.index().heapBytes() >> 20,
                     memory.leaseBytes() >> 20,
@@ -131,8 +130,8 @@ public final class QuotaMonitor {
                     limits.data.offHeapBytes() >> 20);
         } else {
             LOG.warn(
-                    "no space: the state file has reached its quota of {} bytes; compact and disarm"
-                            + " the alarm, or raise --quota-backend-bytes",
+                    "no space: the state file has reached its quota of {} bytes;"
+                            + " compact and disarm the alarm, or raise --quota-backend-bytes",
                     limits.fileBytes);
         }
     }

@@ -44,9 +44,8 @@ final class ClusterBuckets {
         if (it.getAlarm() != AlarmType.CORRUPT) {
             return Optional.empty();
         }
-        return Optional.of(
-                ("member %s had the alarm CORRUPT: if this file is from that member, its data may" + " be corrupt")
-                        .formatted(new MemberId(it.getMemberID())));
+        return Optional.of("member %s had the alarm CORRUPT: if this file is from that member, its data may be corrupt"
+                .formatted(new MemberId(it.getMemberID())));
     }
 
     static void writeVersion(String version, BoltSink bucket) throws IOException {

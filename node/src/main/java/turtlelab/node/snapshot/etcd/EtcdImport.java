@@ -94,8 +94,8 @@ public final class EtcdImport implements BoltSink {
         } else if (key.equals(EtcdBucket.APPLIED) && value.length() == Long.BYTES) {
             appliedIndex = value.asByteBuffer().getLong();
         } else if (key.equals(EtcdBucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-7]\\..*")) {
-            throw new IOException(("it has the format of etcd %s, and turtled reads 3.4 to 3.7: downgrade that"
-                            + " etcd, or copy its keys with `etcdctl make-mirror`")
+            throw new IOException(("it has the format of etcd %s, and turtled reads 3.4 to 3.7:"
+                            + " downgrade that etcd, or copy its keys with `etcdctl make-mirror`")
                     .formatted(value.utf8()));
         }
     }

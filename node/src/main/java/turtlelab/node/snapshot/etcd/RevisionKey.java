@@ -31,9 +31,9 @@ final class RevisionKey {
         var main = key.asByteBuffer().getLong();
         var sub = key.asByteBuffer().getLong(Long.BYTES + 1);
         if (main < 0 || main > PackedRevision.MAX_MAIN || sub < 0 || sub > PackedRevision.MAX_SUB) {
-            throw new IOException(("it has sub-revision %d of revision %d; turtled supports up to sub-revision %d"
-                            + " of revision %d")
-                    .formatted(sub, main, PackedRevision.MAX_SUB, PackedRevision.MAX_MAIN));
+            throw new IOException(
+                    "it has sub-revision %d of revision %d; turtled supports up to sub-revision %d of revision %d"
+                            .formatted(sub, main, PackedRevision.MAX_SUB, PackedRevision.MAX_MAIN));
         }
         return PackedRevision.revision(main, (int) sub, isDeletion);
     }

@@ -105,7 +105,7 @@ final class ConfigFileTest {
         assertThat(read("data_dir: a\npeer-transport-security:\n  keyfile: k\n").warnings())
                 .containsExactly(
                         file() + ":1: unrecognized key data_dir: did you mean data-dir?",
-                        file() + ":3: unrecognized key peer-transport-security.keyfile: did you" + " mean key-file?");
+                        file() + ":3: unrecognized key peer-transport-security.keyfile: did you mean key-file?");
     }
 
     @Test

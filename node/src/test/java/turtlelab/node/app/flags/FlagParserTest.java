@@ -27,7 +27,7 @@ final class FlagParserTest {
         assertThat(value("enable-v2", "--enable-v2")).isEqualTo("true");
         assertThat(value("enable-v2", "--enable-v2=F")).isEqualTo("F");
         assertThat(failure("--enable-v2", "false").getMessage())
-                .isEqualTo("error verifying flags, 'false' is not a valid flag. See 'turtled" + " --help'.");
+                .isEqualTo("error verifying flags, 'false' is not a valid flag. See 'turtled --help'.");
     }
 
     @ParameterizedTest
@@ -47,8 +47,8 @@ final class FlagParserTest {
                         + "invalid value \"maybe\" for flag -initial-cluster-state: invalid value",
                 "--listen-client-urls=foo|invalid value \"foo\" for flag -listen-client-urls:"
                         + " URL scheme must be http, https, unix, or unixs: foo",
-                "--heartbeat-interval='5'|invalid value \"'5'\" for flag -heartbeat-interval: leave"
-                        + " out the quotation marks, they count as part of the value (parse error)",
+                "--heartbeat-interval='5'|invalid value \"'5'\" for flag -heartbeat-interval:"
+                        + " leave out the quotation marks, they count as part of the value (parse error)",
             })
     void aBadFlagIsRefusedWithUsageAndExitCode2(String arg, String message) {
         var failure = failure(arg);

@@ -30,9 +30,8 @@ final class FlagSettingsTest {
     @Test
     void aFlagAndItsEnvironmentVariableConflict() {
         assertThatThrownBy(() -> settings(List.of("--name", "x"), Map.of("ETCD_NAME", "y")))
-                .hasMessage("conflicting environment variable \"ETCD_NAME\" is shadowed by"
-                        + " corresponding command-line flag (either unset environment variable"
-                        + " or disable flag)");
+                .hasMessage("conflicting environment variable \"ETCD_NAME\" is shadowed"
+                        + " by corresponding command-line flag (either unset environment variable or disable flag)");
     }
 
     @Test
@@ -45,8 +44,8 @@ final class FlagSettingsTest {
     @Test
     void aBadValueInTheEnvironmentNamesTheVariable() {
         assertThatThrownBy(() -> settings(List.of(), Map.of("ETCD_ELECTION_TIMEOUT", "y")))
-                .hasMessage("error verifying flags, invalid value \"y\" for ETCD_ELECTION_TIMEOUT:"
-                        + " parse error. See 'turtled --help'.");
+                .hasMessage("error verifying flags, invalid value \"y\" for ETCD_ELECTION_TIMEOUT: parse error."
+                        + " See 'turtled --help'.");
     }
 
     @Test

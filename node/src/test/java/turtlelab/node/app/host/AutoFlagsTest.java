@@ -102,7 +102,7 @@ class AutoFlagsTest {
                 "--no-server|--no-server needs --seeds",
                 "--min-size=0 --auto|--min-size: use 1 to 65535",
                 "--auto-lease=1s --auto|--auto-lease: use 2s or more",
-                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic" + " clustering",
+                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic clustering",
                 "--auto --wal-dir=/x|cannot be combined with automatic clustering",
                 "--seeds=ftp://x:1|--seeds: ",
                 "--client-urls=127.0.0.1:5 --server-urls=127.0.0.1:5|both have http://127.0.0.1:5"

@@ -166,8 +166,7 @@ class AutomaticClusterIT {
             assertThat(other.result()
                             .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
                             .orElseThrow())
-                    .hasMessage(
-                            "the name h1 is in use by another host of this cluster: give each its" + " own --hostname");
+                    .hasMessage("the name h1 is in use by another host of this cluster: give each its own --hostname");
             var client = fixture.host(8, fixture.seeds(), "--no-server");
             var keys = fixture.probe().keys();
             eventually(

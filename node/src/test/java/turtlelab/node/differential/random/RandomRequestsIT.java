@@ -61,7 +61,7 @@ class RandomRequestsIT {
             if (whole.differs()) {
                 var least = pair.run(shrunk(sequence.subList(0, whole.played())));
                 fail(
-                        "etcd and turtled differ; again with -Drandom.first=%d" + " -Drandom.seeds=1%n%s",
+                        "etcd and turtled differ; again with -Drandom.first=%d -Drandom.seeds=1%n%s",
                         seed, (least.differs() ? least : whole).text());
             }
         }

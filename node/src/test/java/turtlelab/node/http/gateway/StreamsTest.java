@@ -148,8 +148,8 @@ class StreamsTest {
 
     @Test
     void aStreamThatFailsSaysSoInItsStatusOrInItsLastLine() throws Exception {
-        var error = "{\"error\":{\"grpc_code\":5,\"http_code\":404,\"message\":\"etcdserver: requested"
-                + " lease not found\",\"http_status\":\"Not Found\"}}";
+        var error = "{\"error\":{\"grpc_code\":5,\"http_code\":404,\"message\":\"etcdserver:"
+                + " requested lease not found\",\"http_status\":\"Not Found\"}}";
         var first = post("{\"ID\":13}");
         assertThat(first.statusCode()).isEqualTo(404);
         assertThat(first.body()).isEqualTo(error);

@@ -107,8 +107,8 @@ class V2LongPollTest {
         var reply = send("GET", "/v2/keys/a?wait=true&waitIndex=104", "");
         assertThat(reply.body())
                 .isEqualTo("{\"errorCode\":401,\"message\":\"The event in requested index is outdated"
-                        + " and cleared\",\"cause\":\"the requested history has been"
-                        + " cleared [105/104]\",\"index\":1104}\n");
+                        + " and cleared\",\"cause\":\"the requested history has been cleared"
+                        + " [105/104]\",\"index\":1104}\n");
         try (var client = wait("/a", "&waitIndex=105")) {
             client.head();
             assertThat(client.chunk()).contains("\"modifiedIndex\":105,");

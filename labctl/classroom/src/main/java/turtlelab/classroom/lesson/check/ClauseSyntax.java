@@ -16,8 +16,8 @@ enum ClauseSyntax {
     NODE("turtle[0-9]+", "a node, such as turtle1"),
     NODE_STATE(
             "(not )?(running|stopped|paused|healthy|member|voter|learner|new|isolated|cut-in|slow)",
-            "running, stopped, paused, healthy, member, voter, learner, new, isolated, cut-in or"
-                    + " slow, or `not` and one"),
+            "running, stopped, paused, healthy, member, voter, learner, new, isolated, cut-in or slow,"
+                    + " or `not` and one"),
     METRIC("[a-z_]\\w*(\\{\\w+=\"[^\"]*\"})?", "a metric's name, with at most one {label=\"value\"}"),
     ALARM("none|NOSPACE|CORRUPT", "`none`, `NOSPACE` or `CORRUPT`"),
     ACCESS(

@@ -144,8 +144,8 @@ public final class RoomRoster {
         if (!offers().contains(offer)) {
             throw new WebException(
                     404,
-                    "no such lesson or incident: pass `lesson NAME` from `labctl lesson list`, or"
-                            + " `incident NAME` from `labctl incident list`");
+                    "no such lesson or incident: pass `lesson NAME` from `labctl lesson list`,"
+                            + " or `incident NAME` from `labctl incident list`");
         }
         return announce(offer.on(engine));
     }

@@ -54,7 +54,7 @@ class IncidentParserTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "par-steps | par-step | lesson.yaml:5: 'par-step' is not a known key here: did you" + " mean",
+                "par-steps | par-step | lesson.yaml:5: 'par-step' is not a known key here: did you mean",
                 "running: 2 | runing: 2 | lesson.yaml:6: 'runing' is not a known key",
                 "not-now | once | lesson.yaml:7: a repair is judged by its result",
                 "nodes: 3 | nodes: 2 | three nodes or more",

@@ -160,8 +160,7 @@ public final class V2ClusterClient {
 
     /** Explains a response that is not JSON. */
     public String explainNoJson() {
-        return "client: response is invalid json."
-                + " The endpoint is probably not valid etcd cluster endpoint"
+        return "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint"
                 + portHint();
     }
 

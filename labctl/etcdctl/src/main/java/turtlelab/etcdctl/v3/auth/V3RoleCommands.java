@@ -78,7 +78,7 @@ record V3RoleCommands(AuthCommandContext context) {
         var args = context.args(
                 3,
                 Integer.MAX_VALUE,
-                "role grant command requires role name, permission type, and key [endkey]" + " as its argument");
+                "role grant command requires role name, permission type, and key [endkey] as its argument");
         var type = args.get(1).toUpperCase(Locale.ROOT);
         if (!type.matches("READ|WRITE|READWRITE")) {
             throw CtlErrors.badArguments("invalid permission type: " + args.get(1));
@@ -96,7 +96,7 @@ record V3RoleCommands(AuthCommandContext context) {
         var args = context.args(
                 2,
                 Integer.MAX_VALUE,
-                "role revoke-permission command requires role name and key [endkey]" + " as its argument");
+                "role revoke-permission command requires role name and key [endkey] as its argument");
         var range = range(args.subList(1, args.size()));
         var request = AuthRoleRevokePermissionRequest.newBuilder()
                 .setRole(args.getFirst())

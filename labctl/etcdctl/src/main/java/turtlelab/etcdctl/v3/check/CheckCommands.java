@@ -72,8 +72,8 @@ public final class CheckCommands {
         refuseKeys(sizes.prefix());
         double before = memory.of(endpoint, "before");
         streams.out()
-                .println(("Start data scale check for work load [%d key-value pairs,"
-                                + " %d bytes per key-value, %d concurrent clients].")
+                .println(("Start data scale check for work load [%d key-value pairs, %d bytes per key-value,"
+                                + " %d concurrent clients].")
                         .formatted(load.limit(), sizes.key() + sizes.value(), load.clients()));
         GracefulExit.run(streams.err(), () -> {
             var written = write(flags, load, sizes, () -> memory.of(endpoint, "after"));

@@ -137,7 +137,7 @@ public final class MirrorCommand {
             boolean isCut = flags.isOn("no-dest-prefix");
             if (isCut && !destPrefix.isEmpty()) {
                 throw CtlErrors.badArguments(
-                        "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time," + " choose one");
+                        "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
             }
             var kept = destPrefix.isEmpty() && !isCut ? prefix : destPrefix;
             return new Copy(

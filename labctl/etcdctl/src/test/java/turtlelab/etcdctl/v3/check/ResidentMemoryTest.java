@@ -49,6 +49,6 @@ class ResidentMemoryTest {
     void aMissingMetricIsAFailure() {
         assertThatThrownBy(() -> read("other 1\n")).isInstanceOf(CtlException.class);
         assertThat(output)
-                .hasToString("FAIL: Could not read process_resident_memory_bytes before the put" + " operations.\n");
+                .hasToString("FAIL: Could not read process_resident_memory_bytes before the put operations.\n");
     }
 }

@@ -39,8 +39,8 @@ public final class RequestCounts {
                 "method");
         metrics.counters(
                 "etcd_http_failed_total",
-                "Counter of handle failures of requests (non-watches), by method (GET/PUT etc.) and"
-                        + " code (400, 500 etc.).",
+                "Counter of handle failures of requests (non-watches),"
+                        + " by method (GET/PUT etc.) and code (400, 500 etc.).",
                 values -> failed.forEach(
                         (it, count) -> values.call((double) count.sum(), it.method, Integer.toString(it.status))),
                 "method",
