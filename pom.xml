@@ -66,6 +66,7 @@
     <!-- These versions were resolved and run together; Central's mirrors lack some of the others. -->
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.6</assertj.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <axe.version>4.10.1</axe.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -316,6 +317,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -95,6 +95,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Only for its axe.min.js, which the browser scenarios run. -->
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
