@@ -42,6 +42,15 @@
     <test.long.downloads>etcd-3.5,kubernetes,manual</test.long.downloads>
     <test.long.scenarios>thorough,in-a-browser</test.long.scenarios>
     <test.long>extended,load,mutation,etcd,${test.long.downloads},${test.long.scenarios}</test.long>
+    <!-- A plain build runs the unit tests and the core features. The profiles below select others,
+         and BuildSummary fails a build that has run less than its scope. -->
+    <test.scope>CORE</test.scope>
+    <it.classes>CoreFeaturesIT</it.classes>
+    <it.classes.all>*IT,!CoreFeaturesIT</it.classes.all>
+    <it.excludedTags>${test.long}</it.excludedTags>
+    <test.names/>
+    <it.names/>
+    <test.names.none>true</test.names.none>
     <!-- Tests run sequentially, except for mostly idle methods marked as concurrent. -->
     <test.junit>
       junit.jupiter.execution.parallel.enabled = true
@@ -56,14 +65,15 @@
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
-    <!-- A test that is selected by name exists in one module only, and -am builds others. -->
+    <!-- A test that is selected by name exists in one module only, and -am builds others.
+         TestNameCheck refuses a name that exists in none. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- These versions were resolved and run together; Central's mirrors lack some of the others. -->
+    <!-- The versions of libraries and tools, in alphabetical order. -->
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.6</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -375,6 +385,30 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>test-names</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${test.names.none}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>features/src/test/java/turtlelab/features/summary/TestNameCheck.java</argument>
+                <argument>projects=${session.projects}</argument>
+                <argument>names=${test.names},${it.names}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
     <pluginManagement>
       <plugins>
@@ -419,7 +453,10 @@
           <configuration>
             <forkCount>${it.processes}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <excludedGroups>${test.long}</excludedGroups>
+            <includes>
+              <include>${it.classes}</include>
+            </includes>
+            <excludedGroups>${it.excludedTags}</excludedGroups>
             <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <environmentVariables>
@@ -549,7 +586,7 @@
             <!-- Forgets earlier failures before the integration tests: AOT training is tried again,
                  and Failsafe would repeat its last result in a module where it runs no test. -->
             <execution>
-              <id>rehearsal</id>
+              <id>earlier-failures</id>
               <phase>package</phase>
               <goals>
                 <goal>clean</goal>
@@ -813,6 +850,25 @@
       </build>
     </profile>
 
+    <!-- Of two active profiles that set a property, the later one wins. -->
+    <!-- -Pall runs every test that is not tagged as long. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <test.scope>ALL</test.scope>
+        <it.classes>${it.classes.all}</it.classes>
+      </properties>
+    </profile>
+    <!-- -Prest runs what -Pall adds to a plain build, so that .ci/run repeats no test. -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <test.scope>REST</test.scope>
+        <it.classes>${it.classes.all}</it.classes>
+        <it.excludedTags>${test.long},core</it.excludedTags>
+        <skipUnitTests>true</skipUnitTests>
+      </properties>
+    </profile>
     <!-- A test that is selected by name runs even if it is long, and may take a whole night. -->
     <profile>
       <id>integration-test-by-name</id>
@@ -825,6 +881,9 @@
         <test.limit>7d</test.limit>
         <test.long>${test.long.scenarios}</test.long>
         <skipUnitTests>true</skipUnitTests>
+        <test.scope>SELECTED</test.scope>
+        <test.names.none>false</test.names.none>
+        <it.names>${it.test}</it.names>
       </properties>
     </profile>
     <profile>
@@ -838,6 +897,9 @@
         <test.limit>7d</test.limit>
         <test.long>${test.long.scenarios}</test.long>
         <skipUnitTests>${skipTests}</skipUnitTests>
+        <test.scope>SELECTED</test.scope>
+        <test.names.none>false</test.names.none>
+        <test.names>${test}</test.names>
       </properties>
     </profile>
     <!-- -Dthorough adds the long tests that need no download, and more seeds. -->
@@ -850,6 +912,8 @@
       </activation>
       <properties>
         <test.long>${test.long.downloads}</test.long>
+        <test.scope>SELECTED</test.scope>
+        <it.classes>${it.classes.all}</it.classes>
       </properties>
     </profile>
     <!-- -Dgroups=TAG runs the tests with that tag alone. -->
@@ -862,6 +926,19 @@
       </activation>
       <properties>
         <test.long/>
+        <test.scope>SELECTED</test.scope>
+        <it.classes>${it.classes.all}</it.classes>
+      </properties>
+    </profile>
+    <profile>
+      <id>no-integration-tests</id>
+      <activation>
+        <property>
+          <name>skipITs</name>
+        </property>
+      </activation>
+      <properties>
+        <test.scope>SELECTED</test.scope>
       </properties>
     </profile>
     <!-- Packages take half a minute that nobody needs in every build. -->

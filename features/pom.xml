@@ -203,9 +203,12 @@
               <classpathScope>test</classpathScope>
               <mainClass>turtlelab.features.summary.BuildSummary</mainClass>
               <arguments>
-                <argument>${maven.multiModuleProjectDirectory}</argument>
-                <argument>${maven.build.timestamp}</argument>
-                <argument>${serenity.report}/index.html</argument>
+                <argument>projects=${session.projects}</argument>
+                <argument>start=${maven.build.timestamp}</argument>
+                <argument>scope=${test.scope}</argument>
+                <argument>names=${test.names},${it.names}</argument>
+                <argument>long=${test.long}</argument>
+                <argument>report=${serenity.report}/index.html</argument>
               </arguments>
             </configuration>
           </execution>

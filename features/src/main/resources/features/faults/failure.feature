@@ -1,4 +1,4 @@
-@essential
+@core @essential
 Feature: Node failures
   Acknowledged writes survive crashes, and linearizable reads are never stale.
 

@@ -1,4 +1,4 @@
-@essential
+@core @essential
 Feature: Health checks
   An operator can see whether the cluster serves requests, and which members have failed.
 

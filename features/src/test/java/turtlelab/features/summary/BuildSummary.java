@@ -1,130 +1,146 @@
 package turtlelab.features.summary;
 
+import static java.util.Comparator.comparingDouble;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import org.w3c.dom.Element;
-import org.xml.sax.SAXException;
+import turtlelab.features.summary.TestReport.Outcome;
 
-/** The test results of one build, from the reports of all modules. */
+/**
+ * The summary of one build's tests, in all modules. It also fails a build that ran less than it was asked to, which
+ * Maven accepts in silence.
+ */
 public final class BuildSummary {
-    private static final String UNIT_REPORTS = "surefire-reports";
-    private static final String INTEGRATION_REPORTS = "failsafe-reports";
+    private static final int SLOWEST_COUNT = 10;
 
-    /** Reports are in {@code MODULE/SUBMODULE/target/FOLDER}. */
-    private static final int REPORT_DEPTH = 5;
-
-    private final Tier unit = new Tier("unit tests");
-    private final Tier integration = new Tier("integration tests");
-    private final Map<String, Integer> skipReasons = new TreeMap<>();
-
-    private static final class Tier {
-        final String name;
-        int passed;
-        int failed;
-        int skipped;
-
-        Tier(String name) {
-            this.name = name;
-        }
-
-        String line() {
-            return "== %s: %d passed, %d failed, %d skipped".formatted(name, passed, failed, skipped);
-        }
+    /** What the build was asked to run: {@code test.scope} in the root POM. */
+    enum Scope {
+        /** The unit tests and the core features. */
+        CORE,
+        /** Every test that is not tagged as long. */
+        ALL,
+        /** What {@link #ALL} has and {@link #CORE} lacks. */
+        REST,
+        /** Tests chosen by name or by tag. */
+        SELECTED
     }
 
-    private BuildSummary() {}
+    private final List<TestReport> reports;
 
-    /** Arguments: the project's folder, the build's start, and the index of Serenity's report. */
+    BuildSummary(List<TestReport> reports) {
+        this.reports = reports;
+    }
+
+    /** The arguments are given in the POM of this module. */
     public static void main(String[] args) throws IOException {
-        var start = Instant.parse(args[1]);
-        var summary = read(Path.of(args[0]), start);
-        summary.lines().forEach(System.out::println);
-        var report = Path.of(args[2]);
-        if (Files.exists(report) && isSince(start, report)) {
+        var arguments = BuildArguments.parse(args);
+        var start = Instant.parse(arguments.get("start"));
+        var scope = Scope.valueOf(arguments.get("scope"));
+        var summary = new BuildSummary(TestReport.readAll(arguments.modules(), start));
+        if (scope != Scope.SELECTED) {
+            summary.slowestLines().forEach(System.out::println);
+        }
+        summary.resultLines().forEach(System.out::println);
+        leftOutLines(scope).forEach(System.out::println);
+        var report = Path.of(arguments.get("report"));
+        if (Files.exists(report) && TestReport.isSince(start, report)) {
             System.out.println("== report of the scenarios: " + report);
         }
-        summary.requirePassedTest();
-    }
-
-    /** Reads the reports that were written since the build's start. */
-    static BuildSummary read(Path project, Instant start) throws IOException {
-        var summary = new BuildSummary();
-        try (var files = Files.walk(project, REPORT_DEPTH)) {
-            for (var file : files.filter(BuildSummary::isReport).toList()) {
-                if (isSince(start, file)) {
-                    summary.add(file);
-                }
-            }
-        }
-        return summary;
-    }
-
-    private static boolean isReport(Path file) {
-        return file.getFileName().toString().matches("TEST-.*\\.xml")
-                && (file.getParent().endsWith(UNIT_REPORTS) || file.getParent().endsWith(INTEGRATION_REPORTS));
-    }
-
-    private static boolean isSince(Instant start, Path file) throws IOException {
-        return !Files.getLastModifiedTime(file).toInstant().isBefore(start);
-    }
-
-    private void add(Path report) throws IOException {
-        var tier = report.getParent().endsWith(UNIT_REPORTS) ? unit : integration;
-        try {
-            var parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
-            var tests = parser.parse(report.toFile()).getElementsByTagName("testcase");
-            for (int i = 0; i < tests.getLength(); i++) {
-                add(tier, (Element) tests.item(i));
-            }
-        } catch (ParserConfigurationException | SAXException e) {
-            throw new IOException("cannot read " + report, e);
+        summary.requireAnyTest();
+        summary.requireNamed(TestName.parseList(arguments.get("names")));
+        if (scope != Scope.SELECTED) {
+            var longTags = Set.copyOf(List.of(arguments.get("long").split(",", -1)));
+            summary.requireClasses(ExpectedTests.find(arguments.modules(), scope, longTags));
         }
     }
 
-    private void add(Tier tier, Element test) {
-        if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
-            var reason = reason(skip);
-            if (!reason.contains("cucumber.filter.")) { // Cucumber skips what was not selected
-                tier.skipped++;
-                skipReasons.merge(reason, 1, Integer::sum);
-            }
-        } else if (has(test, "failure") || has(test, "error")) {
-            tier.failed++;
-        } else {
-            tier.passed++;
-        }
-    }
-
-    private static boolean has(Element test, String child) {
-        return test.getElementsByTagName(child).getLength() > 0;
-    }
-
-    /** A condition gives a message, and an assumption a stack trace. */
-    private static String reason(Element skip) {
-        var text = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
-        var line = text.strip().lines().findFirst().orElse("no reason given");
-        return line.replaceFirst("(?i)^([\\w.]+Exception: |Assumption failed: |skipped: )+", "");
+    List<String> slowestLines() {
+        var lines = new ArrayList<>(List.of("== the slowest test classes:"));
+        reports.stream()
+                .sorted(comparingDouble(TestReport::seconds).reversed())
+                .limit(SLOWEST_COUNT)
+                .forEach(it -> lines.add("%7d s  %s".formatted(Math.round(it.seconds()), it.className())));
+        return lines;
     }
 
     /** {@code .ci/run} and {@code .ci/full} recognize the lines with "Skipped". */
-    List<String> lines() {
-        var lines = new ArrayList<>(List.of(unit.line(), integration.line()));
+    List<String> resultLines() {
+        var unit = new ArrayList<TestReport.Case>();
+        var integration = new ArrayList<TestReport.Case>();
+        var skipReasons = new TreeMap<String, Integer>();
+        for (var report : reports) {
+            (report.isUnit() ? unit : integration).addAll(report.cases());
+            for (var test : report.cases()) {
+                if (test.outcome() == Outcome.SKIPPED) {
+                    skipReasons.merge(test.skipReason(), 1, Integer::sum);
+                }
+            }
+        }
+        var lines = new ArrayList<>(List.of(tierLine("unit tests", unit), tierLine("integration tests", integration)));
         skipReasons.forEach((reason, count) -> lines.add("== Skipped: %s (%d)".formatted(reason, count)));
         return lines;
     }
 
-    /** Maven accepts a selection that matches no test. */
-    void requirePassedTest() {
-        if (unit.passed + integration.passed == 0 && skipReasons.isEmpty()) {
-            throw new IllegalStateException("no test passed: check the selected names and tags");
+    private static String tierLine(String tier, List<TestReport.Case> cases) {
+        return "== %s: %d passed, %d failed, %d skipped"
+                .formatted(
+                        tier,
+                        count(cases, Outcome.PASSED),
+                        count(cases, Outcome.FAILED),
+                        count(cases, Outcome.SKIPPED));
+    }
+
+    private static long count(List<TestReport.Case> cases, Outcome outcome) {
+        return cases.stream().filter(it -> it.outcome() == outcome).count();
+    }
+
+    static List<String> leftOutLines(Scope scope) {
+        var longSuites = "== left out: the long suites. Run them with .ci/full";
+        return switch (scope) {
+            case CORE ->
+                List.of(
+                        "== left out: all integration tests and scenarios except the features health, member add and"
+                                + " failure. Run them with ./mvnw verify -Pall",
+                        longSuites);
+            case REST ->
+                List.of("== left out: the unit tests and the core features. Run them with ./mvnw verify", longSuites);
+            case ALL -> List.of(longSuites);
+            case SELECTED -> List.of();
+        };
+    }
+
+    void requireAnyTest() {
+        if (reports.stream().allMatch(it -> it.cases().isEmpty())) {
+            throw new IllegalStateException("no test ran: check the selected names and tags");
+        }
+    }
+
+    /** A name that exists can still select nothing, because a tag excludes its tests. */
+    void requireNamed(List<TestName> names) {
+        for (var name : names) {
+            if (reports.stream().noneMatch(it -> it.hasTest(name))) {
+                throw new IllegalStateException(
+                        "no test of " + name + " ran: check its tags against -Dgroups and test.long in pom.xml");
+            }
+        }
+    }
+
+    void requireClasses(List<String> expected) {
+        var missing = new ArrayList<>(expected);
+        for (var report : reports) {
+            if (!report.cases().isEmpty()) {
+                missing.remove(report.className());
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException("these test classes did not run: " + String.join(", ", missing)
+                    + ". A name must end in Test or IT, and a module with an IT needs Failsafe in its POM");
         }
     }
 }

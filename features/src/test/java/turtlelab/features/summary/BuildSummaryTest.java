@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +31,7 @@ class BuildSummaryTest {
                     at a.Test</skipped></testcase>
                 """);
 
-        assertThat(BuildSummary.read(project, START).lines())
+        assertThat(read().resultLines())
                 .containsExactly(
                         "== unit tests: 1 passed, 1 failed, 0 skipped",
                         "== integration tests: 1 passed, 1 failed, 3 skipped",
@@ -42,12 +43,42 @@ class BuildSummaryTest {
     void aBuildWithOnlyTheReportsOfAnEarlierOneFails() throws IOException {
         write("node/target/surefire-reports", START.minusSeconds(1), "<testcase/>");
 
-        assertThatThrownBy(BuildSummary.read(project, START)::requirePassedTest).hasMessageContaining("no test passed");
+        assertThatThrownBy(read()::requireAnyTest).hasMessageContaining("no test ran");
+    }
+
+    @Test
+    void aClassWithoutAReportOfThisBuildFails() throws IOException {
+        write("node/target/failsafe-reports", START, "<testcase/>");
+
+        read().requireClasses(List.of("a.QuotaIT"));
+        assertThatThrownBy(() -> read().requireClasses(List.of("a.QuotaIT", "a.LeaseIt")))
+                .hasMessageContaining("did not run: a.LeaseIt.");
+    }
+
+    @Test
+    void aReportWithoutTestsDoesNotCount() throws IOException {
+        write("node/target/failsafe-reports", START, "");
+
+        assertThatThrownBy(() -> read().requireClasses(List.of("a.QuotaIT"))).hasMessageContaining("a.QuotaIT");
+    }
+
+    @Test
+    void aNamedTestThatDidNotRunFails() throws IOException {
+        write("node/target/failsafe-reports", START, "<testcase name='fills(Path)[1]'/>");
+
+        read().requireNamed(TestName.parseList("Quota*#fills"));
+        assertThatThrownBy(() -> read().requireNamed(TestName.parseList("QuotaIT#fills+drains")))
+                .hasMessageContaining("no test of QuotaIT#drains ran");
+    }
+
+    private BuildSummary read() throws IOException {
+        return new BuildSummary(
+                TestReport.readAll(List.of(project.resolve("node"), project.resolve("labctl/drivers")), START));
     }
 
     private void write(String folder, Instant time, String tests) throws IOException {
-        var report = Files.createDirectories(project.resolve(folder)).resolve("TEST-a.xml");
-        Files.writeString(report, "<testsuite>" + tests + "</testsuite>");
+        var report = Files.createDirectories(project.resolve(folder)).resolve("TEST-a.QuotaIT.xml");
+        Files.writeString(report, "<testsuite time='1.5'>" + tests + "</testsuite>");
         Files.setLastModifiedTime(report, FileTime.from(time));
     }
 }
