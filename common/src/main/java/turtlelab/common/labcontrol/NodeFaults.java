@@ -14,10 +14,27 @@ import java.util.regex.Pattern;
 public record NodeFaults(boolean full, boolean syncFails, long syncMillis, long offsetMillis, double pace) {
 
     public static final NodeFaults NONE = new NodeFaults(false, false, 0, 0, 1);
+    public static final NodeFaults FULL_DISK = new NodeFaults(true, false, 0, 0, 1);
+    public static final NodeFaults FAILING_DISK = new NodeFaults(false, true, 0, 0, 1);
 
     private static final Pattern LINE =
             Pattern.compile("full=(true|false) fails=(true|false) sync=(\\d{1,9}) offset=(-?\\d{1,15})"
                     + " pace=(\\d{1,6}\\.\\d{1,9})");
+
+    /** A disk that adds this latency to each sync. */
+    public static NodeFaults ofSlowDisk(long syncMillis) {
+        return new NodeFaults(false, false, syncMillis, 0, 1);
+    }
+
+    /** A wall clock that is ahead by this much. */
+    public static NodeFaults ofClockOffset(long offsetMillis) {
+        return new NodeFaults(false, false, 0, offsetMillis, 1);
+    }
+
+    /** Clocks that run at this multiple of the normal rate. */
+    public static NodeFaults ofClockRate(double rate) {
+        return new NodeFaults(false, false, 0, 0, rate);
+    }
 
     /** Combines two sets of faults. */
     public NodeFaults and(NodeFaults other) {

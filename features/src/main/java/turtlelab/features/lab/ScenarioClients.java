@@ -3,8 +3,7 @@ package turtlelab.features.lab;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.Objects;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -18,15 +17,14 @@ public final class ScenarioClients {
     public String nameOf(String process, LiveLab lab) {
         var endpoints = new ClientEndpoints(lab);
         var taken = endpoints.names();
-        return byProcess.computeIfAbsent(
-                process,
-                _ -> Stream.concat(
-                                Stream.of(process.toLowerCase(Locale.ROOT)),
-                                IntStream.rangeClosed(1, 2 * ClientEndpoints.MAX_CLIENTS)
-                                        .mapToObj(it -> "process-" + it))
-                        .filter(it -> endpoints.isValidName(it) && !taken.contains(it))
-                        .findFirst()
-                        .orElseThrow());
+        if (!byProcess.containsKey(process)) {
+            var name = process.toLowerCase(Locale.ROOT);
+            for (int number = 1; !endpoints.isValidName(name) || taken.contains(name); number++) {
+                name = "process-" + number;
+            }
+            byProcess.put(process, name);
+        }
+        return Objects.requireNonNull(byProcess.get(process));
     }
 
     void closeAll(LiveLab lab) throws InterruptedException {

@@ -25,7 +25,7 @@ public final class ScenarioLabHolder {
     }
 
     public Optional<ScenarioLab> labIfAny() {
-        return current.filter(_ -> isInUse);
+        return isInUse ? current : Optional.empty();
     }
 
     /** Provides a healthy lab with this many initial members. */

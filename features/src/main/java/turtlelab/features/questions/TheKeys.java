@@ -31,7 +31,10 @@ public final class TheKeys {
         var end = Deadline.in(length, Clock.SYSTEM);
         var counts = new HashSet<Integer>();
         var _ = Waits.until(length, () -> {
-            count(actor, keys, 0).filter(_ -> length.isZero() || !end.isOver()).ifPresent(counts::add);
+            var count = count(actor, keys, 0);
+            if (length.isZero() || !end.isOver()) {
+                count.ifPresent(counts::add);
+            }
             return counts.contains(0);
         });
         if (counts.isEmpty()) {

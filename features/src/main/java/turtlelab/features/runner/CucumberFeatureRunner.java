@@ -46,11 +46,10 @@ public final class CucumberFeatureRunner implements FeatureRunner {
             int scenarios = precheck.check(cucumber);
             precheck.warnings().forEach(it -> streams.err().println(Printable.line(ScenarioHooks.WARNING + it)));
             if (plan.output().dryRun()) {
-                streams.out()
-                        .println(
-                                plan.output().json()
-                                        ? Json.write(Map.of("selected", scenarios))
-                                        : "All steps are defined. Scenarios: " + scenarios);
+                var summary = plan.output().json()
+                        ? Json.write(Map.of("selected", scenarios))
+                        : "All steps are defined. Scenarios: " + scenarios;
+                streams.out().println(summary);
                 return ExitCodes.OK;
             }
             prepareProgram(plan, session);

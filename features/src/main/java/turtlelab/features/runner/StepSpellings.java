@@ -7,11 +7,10 @@ import io.cucumber.core.backend.Glue;
 import io.cucumber.core.backend.Lookup;
 import io.cucumber.core.backend.Snippet;
 import java.net.URI;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +27,20 @@ public final class StepSpellings implements BackendProviderService {
 
     /** The spellings of a pattern, without itself. */
     static List<Spelling> of(String pattern) {
-        var worded = Stream.of("lab", "cluster")
-                .map(LAB.matcher(pattern)::replaceAll)
-                .flatMap(it -> Stream.of("turtle", "node", "member").map(TURTLE.matcher(it)::replaceAll))
-                .distinct();
-        return worded.flatMap(it -> Stream.concat(
-                        Stream.of(new Spelling(it, false)).filter(_ -> !it.equals(pattern)),
-                        Stream.of(LEADING_TIME.matcher(it))
-                                .filter(Matcher::matches)
-                                .map(time -> new Spelling(time.group(2) + " " + time.group(1), true))))
-                .toList();
+        var spellings = new LinkedHashSet<Spelling>();
+        for (var lab : List.of("lab", "cluster")) {
+            for (var turtle : List.of("turtle", "node", "member")) {
+                var worded =
+                        TURTLE.matcher(LAB.matcher(pattern).replaceAll(lab)).replaceAll(turtle);
+                spellings.add(new Spelling(worded, false));
+                var time = LEADING_TIME.matcher(worded);
+                if (time.matches()) {
+                    spellings.add(new Spelling(time.group(2) + " " + time.group(1), true));
+                }
+            }
+        }
+        spellings.remove(new Spelling(pattern, false));
+        return List.copyOf(spellings);
     }
 
     @Override

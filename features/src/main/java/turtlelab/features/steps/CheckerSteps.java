@@ -68,6 +68,8 @@ public final class CheckerSteps {
                 }
             }
         }
-        evidence.filter(_ -> !finished.isFailed()).ifPresent(FileTree::remove);
+        if (!finished.isFailed()) {
+            evidence.ifPresent(FileTree::remove);
+        }
     }
 }

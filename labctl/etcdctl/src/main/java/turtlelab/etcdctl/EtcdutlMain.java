@@ -78,9 +78,11 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
         }
         var result = context.snapshotRunner()
                 .run(List.of("hashkv", flags.args().getLast(), String.valueOf(flags.number("rev", 0))));
-        var json = LightJson.parse(result.out())
-                .filter(_ -> result.succeeded())
-                .orElseThrow(() -> new CtlException(1, result.err().strip()));
+        var parsed = LightJson.parse(result.out());
+        if (!result.succeeded() || parsed.isEmpty()) {
+            throw new CtlException(1, result.err().strip());
+        }
+        var json = parsed.get();
         var cells = Stream.of("hash", "hashRevision", "compactRevision")
                 .map(it -> json.at(it).text())
                 .toArray(String[]::new);

@@ -24,7 +24,7 @@ final class FishCompletion {
         var after = when("__labctl_after", command);
         var subcommands = command.subcommands().stream().map(it -> at + subcommand(it));
         var options = command.options().stream().map(it -> after + option(it));
-        var nodes = Stream.of(after + "-a '(__labctl_nodes)'").filter(_ -> command.takesNodes());
+        Stream<String> nodes = command.takesNodes() ? Stream.of(after + "-a '(__labctl_nodes)'") : Stream.empty();
         return Stream.of(subcommands, options, nodes).flatMap(it -> it);
     }
 

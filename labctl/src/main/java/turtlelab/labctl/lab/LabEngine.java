@@ -23,8 +23,9 @@ public record LabEngine(LiveLab live) {
 
     /** Throws {@link LabException} if a node's etcd is unsupported or lacks one of its flags. */
     public void checkSettings(List<NodeSpec> nodes) {
-        nodes.forEach(node ->
-                etcd(node).ifPresent(it -> it.checkFlags(live.lab().settings().variables(node.name()))));
+        for (var node : nodes) {
+            etcd(node).ifPresent(it -> it.checkFlags(live.lab().settings().variables(node.name())));
+        }
     }
 
     /** Why these nodes' etcd could not run in the cluster as it is now. */

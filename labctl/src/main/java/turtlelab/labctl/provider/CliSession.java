@@ -88,8 +88,9 @@ public record CliSession(
             }
         }
         // Learners share the checkout, and may not write to it.
-        var project = context.programLocator().project().filter(_ -> seat().isEmpty());
-        return project.orElse(folder).resolve(LabFile.NAME);
+        var home =
+                seat().isPresent() ? folder : context.programLocator().project().orElse(folder);
+        return home.resolve(LabFile.NAME);
     }
 
     /** Rejects a measuring command while this folder's lab is slowed down. */

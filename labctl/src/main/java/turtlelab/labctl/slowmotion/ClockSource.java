@@ -1,6 +1,7 @@
 package turtlelab.labctl.slowmotion;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
@@ -30,7 +31,7 @@ record ClockSource(Supplier<LiveLab> lab) implements LabEventSource {
     private static LabEvent clock(LiveLab lab) {
         var messages = new SlowMotionMessages(lab);
         var clockSpeed = lab.faultDaemon().pace();
-        var obstacle = messages.unsupportedReason().filter(_ -> clockSpeed == ClockSpeed.FULL);
+        Optional<String> obstacle = clockSpeed == ClockSpeed.FULL ? messages.unsupportedReason() : Optional.empty();
         return new LabEvent.Clock(
                 clockSpeed.rate(), obstacle.isEmpty(), obstacle.orElseGet(() -> messages.details(clockSpeed)));
     }

@@ -28,15 +28,15 @@ public record NodeSummary(String role, String vote, String response, String log,
     private static NodeSummary of(RaftStatusReport report, String response, boolean isStale) {
         var state = report.standing();
         var entries = report.log().entries();
+        var logEnd = entries.isEmpty()
+                ? "has no entry"
+                : "ends its log at index %d, term %d"
+                        .formatted(report.log().last(), entries.getLast().term());
         return new NodeSummary(
                 "is a %s in term %d".formatted(state.office().label(), state.term()),
                 state.vote().isEmpty() ? "knows of no vote" : "remembers its vote for " + report.nameOf(state.vote()),
                 response,
-                entries.isEmpty()
-                        ? "has no entry"
-                        : "ends its log at index %d, term %d"
-                                .formatted(
-                                        report.log().last(), entries.getLast().term()),
+                logEnd,
                 "has the commit index " + report.log().commit(),
                 isStale && report.confirmingRead()
                         ? "holds the read until a majority confirms that it leads"

@@ -75,7 +75,7 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
                 message.index(),
                 message.entries(),
                 message.sent(),
-                Optional.of(message.arrives()).filter(_ -> message.fate() == MessageEvent.Status.PASSED),
+                message.fate() == MessageEvent.Status.PASSED ? Optional.of(message.arrives()) : Optional.empty(),
                 LabEvent.Delivery.valueOf(message.fate().name()),
                 message.fields());
     }

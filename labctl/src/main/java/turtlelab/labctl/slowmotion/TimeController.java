@@ -72,8 +72,8 @@ public record TimeController(LiveLab lab, boolean isVisible) {
             lab.faultDaemon().ensureRunning();
             return;
         }
-        var obstacle = new SlowMotionMessages(lab).unsupportedReason().filter(_ -> clockSpeed != ClockSpeed.FULL);
-        if (obstacle.isPresent()) {
+        var obstacle = new SlowMotionMessages(lab).unsupportedReason();
+        if (clockSpeed != ClockSpeed.FULL && obstacle.isPresent()) {
             throw refusal(obstacle.get());
         }
         call(control -> {

@@ -50,14 +50,13 @@ public record ToolVersion(Tool tool, String version) {
         if (version.matches(".*\\..*\\..*")) {
             return this;
         }
-        return new ToolVersion(
-                tool,
-                tool.releases().stream()
-                        .filter(this::includes)
-                        .findFirst()
-                        .orElseThrow(() -> LabException.invalid(
-                                "labctl knows no release of %1$s: name a patch version, such as %1$s.0"
-                                        .formatted(this))));
+        for (var release : tool.releases()) {
+            if (includes(release)) {
+                return new ToolVersion(tool, release);
+            }
+        }
+        throw LabException.invalid(
+                "labctl knows no release of %1$s: name a patch version, such as %1$s.0".formatted(this));
     }
 
     @Override

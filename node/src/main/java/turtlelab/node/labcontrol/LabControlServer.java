@@ -56,9 +56,10 @@ public final class LabControlServer {
         isEnabled = "on".equals(environment.get(LabSocket.VARIABLE));
         challenge =
                 isEnabled && new ChallengeData(data).isMarked() ? Optional.of(new ChallengeRules()) : Optional.empty();
-        labTime = Optional.ofNullable(environment.get(LabClock.VARIABLE))
-                .filter(_ -> isEnabled)
-                .map(file -> new LabTime(time, clockIn(Path.of(file))));
+        var clockFile = environment.get(LabClock.VARIABLE);
+        labTime = isEnabled && clockFile != null
+                ? Optional.of(new LabTime(time, clockIn(Path.of(clockFile))))
+                : Optional.empty();
     }
 
     /**

@@ -23,7 +23,7 @@ final class LabTime implements TimeSource {
      * Sets the drift of cluster time only. The owner sets the machine clock, and so the wall clock.
      */
     void drift(double pace) {
-        cluster.set(new NodeFaults(false, false, 0, 0, pace));
+        cluster.set(NodeFaults.ofClockRate(pace));
     }
 
     @Override

@@ -38,18 +38,14 @@ public final class ReconcilePlan {
                         input.state().size().asRead()));
             case ReconcileStep.Forget(var host) ->
                 List.of(write(new KeyOp.Delete(AutoClusterKeys.NOMINATED + host), entry()));
-            case ReconcileStep.Nominate(var volunteer) ->
-                List.of(
-                        write(
-                                new KeyOp.Put(
-                                        AutoClusterKeys.NOMINATED + volunteer.name(),
-                                        String.join(",", volunteer.peerUrls())),
-                                new KeyOp.PutWithTtl(
-                                        AutoClusterKeys.START + volunteer.name(),
-                                        "" + term,
-                                        input.policy().startTimeout())),
-                        new PlanAction.Change(decision.step()),
-                        write(entry()));
+            case ReconcileStep.Nominate(var volunteer) -> {
+                var name = volunteer.name();
+                var nomination =
+                        new KeyOp.Put(AutoClusterKeys.NOMINATED + name, String.join(",", volunteer.peerUrls()));
+                var startLimit = new KeyOp.PutWithTtl(
+                        AutoClusterKeys.START + name, "" + term, input.policy().startTimeout());
+                yield List.of(write(nomination, startLimit), new PlanAction.Change(decision.step()), write(entry()));
+            }
             case ReconcileStep.Promote(var _, var host) ->
                 List.of(
                         new PlanAction.Change(decision.step()),

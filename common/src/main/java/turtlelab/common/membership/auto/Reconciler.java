@@ -3,6 +3,7 @@ package turtlelab.common.membership.auto;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import turtlelab.common.membership.auto.ReconcileStep.Cause;
 import turtlelab.common.membership.auto.ReconcileStep.Remove;
 import turtlelab.common.quorum.QuorumGuard;
@@ -223,15 +224,10 @@ public final class Reconciler {
             return members == wanted ? "the target size is reached" : "the minimum size is reached";
         }
         var penalised = input.state().flags().penalised();
-        return "%d of %d members; no volunteer is free%s"
-                .formatted(
-                        members,
-                        wanted,
-                        penalised.isEmpty()
-                                ? ""
-                                : " (in backoff: %s)"
-                                        .formatted(String.join(
-                                                ", ",
-                                                penalised.stream().sorted().toList())));
+        var reason = "%d of %d members; no volunteer is free".formatted(members, wanted);
+        if (penalised.isEmpty()) {
+            return reason;
+        }
+        return reason + " (in backoff: " + String.join(", ", new TreeSet<>(penalised)) + ")";
     }
 }

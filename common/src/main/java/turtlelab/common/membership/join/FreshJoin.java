@@ -176,21 +176,19 @@ final class FreshJoin {
                 continue;
             }
             if (!probed.health().dead()) {
-                throw new AbortException(
-                        Kind.USAGE,
-                        "the member %s is running at %s (%s): choose another %s"
-                                .formatted(
-                                        member.displayName(),
-                                        String.join(",", member.peerUrls()),
-                                        probed.health().reason(),
-                                        sameUrl ? "address" : "name"));
+                var message = "the member %s is running at %s (%s): choose another %s"
+                        .formatted(
+                                member.displayName(),
+                                String.join(",", member.peerUrls()),
+                                probed.health().reason(),
+                                sameUrl ? "address" : "name");
+                throw new AbortException(Kind.USAGE, message);
             }
             if (request.options().strategy() == JoinStrategy.ADD) {
-                throw new AbortException(
-                        Kind.USAGE,
-                        ("the member %s is this node's stale entry:"
-                                        + " run `etcdctl member remove %s`, or join with --join-strategy replace")
-                                .formatted(member.displayName(), member.hex()));
+                var message = ("the member %s is this node's stale entry:"
+                                + " run `etcdctl member remove %s`, or join with --join-strategy replace")
+                        .formatted(member.displayName(), member.hex());
+                throw new AbortException(Kind.USAGE, message);
             }
             if (!sameUrl && detector().confirm(List.of(member), status).isEmpty()) {
                 throw new AbortException(

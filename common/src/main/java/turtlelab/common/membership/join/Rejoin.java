@@ -26,11 +26,10 @@ record Rejoin(GatewayCluster cluster, MemberSource source, JoinRequest request, 
         var self = find(members, node);
         if (self.isEmpty()) {
             if (node.storedId().isPresent()) {
-                return new Refused(
-                        Kind.USAGE,
-                        ("this node was removed from the cluster: %x is no longer a member."
-                                        + " To join again, clear its data dir first")
-                                .formatted(node.storedId().get()));
+                var message = ("this node was removed from the cluster: %x is no longer a member."
+                                + " To join again, clear its data dir first")
+                        .formatted(node.storedId().get());
+                return new Refused(Kind.USAGE, message);
             }
             journal.warn("no member has this node's name or URLs; using its data dir");
             return new JoinResult.Resume();

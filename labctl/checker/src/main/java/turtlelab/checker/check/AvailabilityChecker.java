@@ -93,17 +93,14 @@ final class AvailabilityChecker {
     CheckResult result() {
         for (var it : tooLong) {
             if (serving.contains(it.service.member())) {
-                collector.violation(
-                        AnomalyKind.UNAVAILABLE,
-                        "%s served none of %d %s in %s without a fault; the limit is %s."
-                                .formatted(
-                                        it.service.member(),
-                                        it.failures,
-                                        it.service.writes() ? "writes" : "reads",
-                                        RunTimeline.seconds(it.to - it.from),
-                                        RunTimeline.seconds(periods.tolerance())),
-                        it.firstLine,
-                        it.lastLine);
+                var message = "%s served none of %d %s in %s without a fault; the limit is %s."
+                        .formatted(
+                                it.service.member(),
+                                it.failures,
+                                it.service.writes() ? "writes" : "reads",
+                                RunTimeline.seconds(it.to - it.from),
+                                RunTimeline.seconds(periods.tolerance()));
+                collector.violation(AnomalyKind.UNAVAILABLE, message, it.firstLine, it.lastLine);
             }
         }
         return collector.result("requests");

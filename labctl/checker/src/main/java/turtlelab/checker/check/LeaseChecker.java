@@ -52,16 +52,13 @@ final class LeaseChecker {
             var valid = lease.validUntil(end.sign() == Sign.NOT_RENEWED ? end.at() : Long.MAX_VALUE)
                     .orElse(null);
             if (valid != null && end.at() < valid.at()) {
-                early.violation(
-                        AnomalyKind.EARLY_EXPIRY,
-                        "Lease %x was valid until %s, but %s was gone at %s."
-                                .formatted(
-                                        lease.id,
-                                        RunTimeline.seconds(valid.at()),
-                                        end.sign() == Sign.KEY_DELETED ? "its key" : "it",
-                                        RunTimeline.seconds(end.at())),
-                        valid.line(),
-                        end.line());
+                var message = "Lease %x was valid until %s, but %s was gone at %s."
+                        .formatted(
+                                lease.id,
+                                RunTimeline.seconds(valid.at()),
+                                end.sign() == Sign.KEY_DELETED ? "its key" : "it",
+                                RunTimeline.seconds(end.at()));
+                early.violation(AnomalyKind.EARLY_EXPIRY, message, valid.line(), end.line());
                 return;
             }
         }
@@ -133,15 +130,9 @@ final class LeaseChecker {
         }
         for (var key : lease.keys) {
             if (key.next().filter(it -> it.revision() <= end.revision()).isEmpty()) {
-                revocation.violation(
-                        AnomalyKind.KEY_OUTLIVES_LEASE,
-                        "Lease %x had ended by revision %d, but its key %s existed afterwards."
-                                .formatted(
-                                        lease.id,
-                                        end.revision(),
-                                        key.put().change.key()),
-                        key.put().line,
-                        end.line());
+                var message = "Lease %x had ended by revision %d, but its key %s existed afterwards."
+                        .formatted(lease.id, end.revision(), key.put().change.key());
+                revocation.violation(AnomalyKind.KEY_OUTLIVES_LEASE, message, key.put().line, end.line());
             }
         }
     }

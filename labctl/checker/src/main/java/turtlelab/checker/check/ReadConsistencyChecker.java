@@ -69,15 +69,10 @@ final class ReadConsistencyChecker {
             int other = request.guards().isEmpty()
                     ? 0
                     : lineOf(request.guards().getFirst().key(), revision);
+            var mistake = mustWrite ? "should have written, but did not" : "should not have written, but did";
             collector.violation(
                     AnomalyKind.WRONG_COMPARISON,
-                    "After revision %d '%s' %s."
-                            .formatted(
-                                    revision,
-                                    request,
-                                    mustWrite
-                                            ? "should have written, but did not"
-                                            : "should not have written, but did"),
+                    "After revision %d '%s' %s.".formatted(revision, request, mistake),
                     other,
                     line);
         }

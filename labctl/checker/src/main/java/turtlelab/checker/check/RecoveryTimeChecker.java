@@ -87,12 +87,13 @@ final class RecoveryTimeChecker {
         for (var since : periods.entrySet()) {
             var period = since.getValue();
             if (period.lateFailure.at() < period.write.at()) {
+                var message = "%s after healing the cluster still accepted no write; the limit is %s (--recovery)."
+                        .formatted(
+                                RunTimeline.seconds(period.lateFailure.at() - since.getKey()),
+                                RunTimeline.seconds(limit));
                 collector.violation(
                         AnomalyKind.SLOW_RECOVERY,
-                        "%s after healing the cluster still accepted no write; the limit is %s (--recovery)."
-                                .formatted(
-                                        RunTimeline.seconds(period.lateFailure.at() - since.getKey()),
-                                        RunTimeline.seconds(limit)),
+                        message,
                         period.line,
                         period.lateFailure.line(),
                         period.write.line());

@@ -99,14 +99,11 @@ final class RegisterChecker {
             collector.countCase();
             int begun = SortedLists.countUpTo(forward, it -> it.firstEnd, zone.lastStart - 1);
             if (zone.firstEnd < zone.written) {
+                var message = zone.writerLine != 0 && zone.written == Long.MAX_VALUE
+                        ? "A value of %s was read, although its write was reported as failed."
+                        : "A value of %s was read before any client had written it.";
                 collector.violation(
-                        AnomalyKind.UNWRITTEN_VALUE,
-                        (zone.writerLine != 0 && zone.written == Long.MAX_VALUE
-                                        ? "A value of %s was read, although its write was reported as failed."
-                                        : "A value of %s was read before any client had written it.")
-                                .formatted(key),
-                        zone.writerLine,
-                        zone.firstLine);
+                        AnomalyKind.UNWRITTEN_VALUE, message.formatted(key), zone.writerLine, zone.firstLine);
             } else if (begun > 0 && forward.get(begun - 1).lastStart > zone.firstEnd) {
                 var old = forward.get(begun - 1);
                 collector.violation(

@@ -130,15 +130,11 @@ public final class GrpcCheckClient implements CheckClient {
             case COMPACT -> compact(request.revision());
             case REWRITE -> at(call(KVGrpc.getTxnMethod(), prefix.rewrite()).getHeader(), false);
             case READ_REWRITTEN -> readRewritten();
-            case DELETE_REWRITTEN ->
-                at(
-                        call(
-                                        KVGrpc.getDeleteRangeMethod(),
-                                        DeleteRangeRequest.newBuilder()
-                                                .setKey(prefix.lastKey())
-                                                .build())
-                                .getHeader(),
-                        false);
+            case DELETE_REWRITTEN -> {
+                var delete =
+                        DeleteRangeRequest.newBuilder().setKey(prefix.lastKey()).build();
+                yield at(call(KVGrpc.getDeleteRangeMethod(), delete).getHeader(), false);
+            }
             case DEFRAGMENT -> defragment();
         };
     }

@@ -70,15 +70,12 @@ public sealed interface HistoryLine {
     record Events(String member, long at, List<ObservedChange> changes) implements HistoryLine {
         @Override
         public String toString() {
-            return "the watch at %s: %s"
-                    .formatted(
-                            member,
-                            changes.size() <= 3
-                                    ? changes
-                                    : "revisions %d to %d"
-                                            .formatted(
-                                                    changes.getFirst().revision(),
-                                                    changes.getLast().revision()));
+            if (changes.size() <= 3) {
+                return "the watch at %s: %s".formatted(member, changes);
+            }
+            long first = changes.getFirst().revision();
+            long last = changes.getLast().revision();
+            return "the watch at %s: revisions %d to %d".formatted(member, first, last);
         }
     }
 

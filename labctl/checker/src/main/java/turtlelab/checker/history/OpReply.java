@@ -83,14 +83,13 @@ public record OpReply(Outcome outcome, long revision, boolean wrote, List<Pair> 
         return switch (outcome) {
             case FAILED -> "failed (" + why + ")";
             case UNKNOWN -> "unknown (" + why + ")";
-            case OK ->
-                revision == 0
-                        ? "TTL %d s".formatted(ttl)
-                        : "%s at revision %d%s"
-                                .formatted(
-                                        wrote ? "written" : "returned",
-                                        revision,
-                                        seen.isEmpty() ? "" : " with " + seen);
+            case OK -> {
+                if (revision == 0) {
+                    yield "TTL %d s".formatted(ttl);
+                }
+                var result = "%s at revision %d".formatted(wrote ? "written" : "returned", revision);
+                yield seen.isEmpty() ? result : result + " with " + seen;
+            }
         };
     }
 }

@@ -78,7 +78,7 @@ public final class LessonMarkdown {
         var prompt = lines.stream().anyMatch(it -> it.startsWith(PROMPT)) ? PROMPT : "";
         boolean isShell = SHELL_LABELS.contains(fence.getInfo());
         return lines.stream()
-                .map(it -> new FenceLine(it, afterPrompt(it, prompt).filter(_ -> isShell)))
+                .map(it -> new FenceLine(it, isShell ? afterPrompt(it, prompt) : Optional.empty()))
                 .toList();
     }
 

@@ -105,7 +105,7 @@ public final class LabViewState {
 
     /** Empty unless the node responds, so never stale. */
     public Optional<LabEvent.Role> role(String name) {
-        return lastRole(name).filter(_ -> responds(name));
+        return responds(name) ? lastRole(name) : Optional.empty();
     }
 
     Optional<LabEvent.Role> lastRole(String name) {
@@ -114,7 +114,7 @@ public final class LabViewState {
 
     /** Empty unless the node responds. */
     public Optional<LabEvent.Log> log(String name) {
-        return state(LabEvent.Log.class, name).filter(_ -> responds(name));
+        return responds(name) ? lastLog(name) : Optional.empty();
     }
 
     Optional<LabEvent.Log> lastLog(String name) {

@@ -81,12 +81,15 @@ record ContainerCli(String program) {
      */
     static ContainerCli locate(String program, Map<String, String> environment) {
         var file = Path.of(program);
-        return Files.isExecutable(file)
-                ? new ContainerCli(program)
-                : find(String.valueOf(file.getFileName()), environment)
-                        .orElseThrow(() -> new MachineLostException(("%s created this lab's containers but is missing:"
-                                        + " install it again, since only it can remove them")
-                                .formatted(program)));
+        if (Files.isExecutable(file)) {
+            return new ContainerCli(program);
+        }
+        var found = find(String.valueOf(file.getFileName()), environment);
+        if (found.isEmpty()) {
+            throw new MachineLostException(program
+                    + " created this lab's containers but is missing: install it again, since only it can remove them");
+        }
+        return found.get();
     }
 
     /** Builds a command with these arguments. */

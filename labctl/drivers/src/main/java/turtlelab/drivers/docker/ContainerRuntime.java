@@ -41,10 +41,11 @@ record ContainerRuntime(
 
     /** Takes over the lab's peer port, which is unknown until a node has this settings file. */
     ContainerRuntime withPeerPortOf(Path settings) {
-        return ports.filter(_ -> Files.exists(settings))
-                .map(it -> with(
-                        new PublishedPorts(it.base(), ListenPorts.read(settings).peer())))
-                .orElse(this);
+        if (ports.isEmpty() || !Files.exists(settings)) {
+            return this;
+        }
+        return with(new PublishedPorts(
+                ports.get().base(), ListenPorts.read(settings).peer()));
     }
 
     private ContainerRuntime with(PublishedPorts published) {

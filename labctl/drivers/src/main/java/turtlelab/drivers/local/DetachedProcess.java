@@ -83,7 +83,7 @@ public final class DetachedProcess {
     /** The daemon, if running. The PID file in a copied directory belongs to another lab. */
     public Optional<NodeProcess> process() {
         var record = pidFile();
-        return record.process().filter(_ -> !record.isCopied()).filter(it -> processes.runsIn(it.pid(), home, log));
+        return record.process().filter(it -> !record.isCopied() && processes.runsIn(it.pid(), home, log));
     }
 
     public boolean isRunning() {

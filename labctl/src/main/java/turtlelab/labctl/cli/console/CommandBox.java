@@ -67,7 +67,11 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
                 .completeOnTimeout(true, MAX_DURATION.toMillis(), TimeUnit.MILLISECONDS);
         var _ = deadline.thenRun(self::interrupt);
         try {
-            var _ = lines.stream().allMatch(this::execute);
+            for (var line : lines) {
+                if (!execute(line)) {
+                    break;
+                }
+            }
         } finally {
             deadline.cancel(false);
             synchronized (this) {
@@ -100,14 +104,18 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
 
     @Override
     public List<String> complete(String line) {
-        var values = new ArrayList<>(
-                BuiltInLessons.of(options.session().context().programLocator()).names());
-        values.removeIf(_ -> !line.contains("lesson start"));
-        options.find()
-                .ifPresent(lab -> lab.lab()
-                        .nodes()
-                        .forEach(it -> values.addAll(List.of(
-                                it.name(), lab.endpoint(it), lab.urls(it).peer()))));
+        var values = new ArrayList<String>();
+        if (line.contains("lesson start")) {
+            values.addAll(BuiltInLessons.of(options.session().context().programLocator())
+                    .names());
+        }
+        options.find().ifPresent(lab -> {
+            for (var node : lab.lab().nodes()) {
+                values.add(node.name());
+                values.add(lab.endpoint(node));
+                values.add(lab.urls(node).peer());
+            }
+        });
         return new CommandCompleter(values).complete(line);
     }
 

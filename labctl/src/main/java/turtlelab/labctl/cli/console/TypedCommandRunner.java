@@ -118,7 +118,7 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
         }
         boolean needsEndpoints = run.command().equals("etcdctl")
                 && Collections.disjoint(command.flags().keySet(), ENDPOINT_FLAGS);
-        var session = session(run.input(), variables, out, lab.filter(_ -> needsEndpoints));
+        var session = session(run.input(), variables, out, needsEndpoints ? lab : Optional.empty());
         boolean startsNodes = command.name().matches(STARTS_NODES)
                 || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
         return gate.pass(command, startsNodes, () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));

@@ -44,7 +44,8 @@ final class ScriptOptions {
     /** The time limit; empty to run the named script to its end. */
     Optional<Duration> length(String name) {
         if (length == null) {
-            return Optional.of(DEFAULT_DURATION).filter(_ -> name.isEmpty() || name.equals(RandomScript.NAME));
+            boolean isEndless = name.isEmpty() || name.equals(RandomScript.NAME);
+            return isEndless ? Optional.of(DEFAULT_DURATION) : Optional.empty();
         }
         var given = OptionValues.duration("--for", length);
         if (given.toSeconds() < 1 || given.compareTo(Duration.ofDays(1)) > 0) {

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import turtlelab.classroom.host.SeatDirectory;
 import turtlelab.classroom.page.ViewBackend;
 import turtlelab.classroom.room.learner.RoomLearner;
@@ -81,15 +80,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
 
     @Override
     public synchronized String join(String name) {
-        var taken = options.session().registry().labs().stream()
-                .flatMap(it -> it.seat().stream())
-                .map(Seat::number)
-                .toList();
-        int number = IntStream.rangeClosed(1, Seat.LAST)
-                .filter(it -> seats.size() < settings.maxSeats() && !seats.containsKey(it) && !taken.contains(it))
-                .findFirst()
-                .orElseThrow(() ->
-                        new WebException(507, "All %d seats are taken. Tell the trainer.".formatted(seats.size())));
+        int number = findFreeSeat();
         var secrets = new HostedSeat.Secrets(
                 WebToken.generate().text(), WebToken.generate().text());
         try {
@@ -100,17 +91,30 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
                     507, "The server cannot store a seat (%s). Tell the trainer.".formatted(e.getMessage()));
         }
         try {
-            add(
-                    number,
-                    secrets,
-                    new SeatClient(RoomTransport.to(settings.room()), "")
-                            .join(new SeatMessage.Join(settings.code(), name, number)),
-                    name);
+            var room = new SeatClient(RoomTransport.to(settings.room()), "");
+            var ticket = room.join(new SeatMessage.Join(settings.code(), name, number));
+            add(number, secrets, ticket, name);
             return secrets.participant();
         } catch (IOException | UncheckedIOException e) {
             throw new WebException(
                     503, "The trainer's room cannot take you (%s). Try again.".formatted(e.getMessage()));
         }
+    }
+
+    /** The lowest number that neither this room nor another lab on the machine uses. */
+    private int findFreeSeat() {
+        var taken = new HashSet<>(seats.keySet());
+        for (var lab : options.session().registry().labs()) {
+            lab.seat().ifPresent(it -> taken.add(it.number()));
+        }
+        if (seats.size() < settings.maxSeats()) {
+            for (int number = 1; number <= Seat.LAST; number++) {
+                if (!taken.contains(number)) {
+                    return number;
+                }
+            }
+        }
+        throw new WebException(507, "All %d seats are taken. Tell the trainer.".formatted(seats.size()));
     }
 
     private void add(int number, HostedSeat.Secrets secrets, SeatTicket ticket, String name) {
@@ -146,11 +150,10 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         var learner = new HostedLearner(
                 settings.learners().apply(seat.options()),
                 seatLinks.join().apply(seat.secrets().trainer()));
-        // Unlike a laptop's seat, this one must not expire: it holds the participant's progress.
-        var neverLater = InstantSource.fixed(Instant.ofEpochMilli(membership.joined()));
+        var session = new SeatSession(seatFolder(number), learner, time, InstantSource.system());
         while (true) {
             try {
-                var _ = new SeatSession(seatFolder(number), learner, time, neverLater).run(membership, seat.room());
+                var _ = session.runWithoutExpiry(membership, seat.room());
                 break;
             } catch (LabException | UncheckedIOException _) {
                 time.pause(SWEEP_INTERVAL); // its lab is being replaced, or the disk is full

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.host;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.common.base.ShutdownHook;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.api.NodeSpec;
@@ -38,9 +39,10 @@ record SeatLab(LabOptions options) {
         if (lab.isEmpty()) {
             return;
         }
-        var progress = new ProgressStore(options.folder())
-                .progress()
-                .filter(_ -> LessonChecker.ownsLab(options.folder()) && !hasOpenIncident());
+        var progress = new ProgressStore(options.folder()).progress();
+        if (!LessonChecker.ownsLab(options.folder()) || hasOpenIncident()) {
+            progress = Optional.empty();
+        }
         if (progress.isEmpty() && !isFinal) {
             var running = lab.get().lab().nodes().stream()
                     .filter(it -> lab.get().process(it).isPresent())

@@ -50,10 +50,9 @@ final class LessonNextCommand extends BaseLessonCommand {
             var target = store().target();
             var obstacle = new LessonPrograms(context().programs(), next.get().parse(), target).obstacle();
             if (obstacle.isPresent()) {
-                printer()
-                        .print(("The next lesson is `labctl lesson start %s`, but %s."
-                                        + " `labctl lesson list` shows the others.")
-                                .formatted(next.get().name(), obstacle.get()));
+                var skipped = "The next lesson is `labctl lesson start %s`, but %s."
+                        .formatted(next.get().name(), obstacle.get());
+                printer().print(skipped + " `labctl lesson list` shows the others.");
                 return ExitCodes.OK;
             }
             return begin(next.get(), origin, target, replace.enabled, 1);

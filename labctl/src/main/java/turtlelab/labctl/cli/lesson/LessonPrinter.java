@@ -24,19 +24,23 @@ record LessonPrinter(CliSession session) {
         }
         line("== " + position(state) + " ==");
         line("");
-        state.result().filter(_ -> !progress.met()).ifPresent(it -> {
-            print(it);
+        if (!progress.met() && state.result().isPresent()) {
+            print(state.result().get());
             line("");
-        });
+        }
         var parts = LessonMarkdown.splitAfterFirstBlock(state.text());
         print(parts.getFirst());
-        state.prediction().filter(_ -> !progress.met()).ifPresent(this::printQuestion);
+        if (!progress.met()) {
+            state.prediction().ifPresent(this::printQuestion);
+        }
         if (parts.size() > 1 && !parts.get(1).isBlank()) {
             line("");
             print(parts.get(1));
         }
         line("");
-        state.question().filter(_ -> !progress.met()).ifPresent(this::printLiveQuestion);
+        if (!progress.met()) {
+            state.question().ifPresent(this::printLiveQuestion);
+        }
         state.hints().forEach(it -> print("Hint: ", it));
         if (progress.met()) {
             completed(state);

@@ -88,10 +88,7 @@ public final class LabsCommand implements Callable<Integer> {
 
     /** Nodes that form other clusters are of no use to this one. */
     private static int countMainCluster(List<String> serving) throws InterruptedException {
-        return serving.size()
-                - ClusterProbe.findSplit(serving, TIMEOUT)
-                        .map(it -> it.outsiders().size())
-                        .orElse(0);
+        return serving.size() - ClusterProbe.countOutsiders(serving, TIMEOUT);
     }
 
     private static TerminalTable table(List<Row> rows) {

@@ -33,7 +33,10 @@ final class LessonLearner implements RoomLearner {
     public SeatMessage.At progress() {
         var version = LabctlVersion.get();
         // An incident that has replaced the lesson's lab ends the work on that lesson.
-        var progress = store.progress().filter(_ -> !ProgressStore.isReplacedByIncident(options.folder()));
+        var progress = store.progress();
+        if (ProgressStore.isReplacedByIncident(options.folder())) {
+            progress = Optional.empty();
+        }
         return progress.map(it -> progress(it, version))
                 .orElse(SeatMessage.At.nothing(version))
                 .with(details(progress));

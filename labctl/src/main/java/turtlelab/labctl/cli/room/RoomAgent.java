@@ -70,17 +70,16 @@ public final class RoomAgent {
         if (command.equals("incident")) {
             dropAcceptedOffer();
         }
-        return seat().membership().filter(_ -> command.equals("lesson")).map(this::reminder);
+        return command.equals("lesson") ? seat().membership().map(this::reminder) : Optional.empty();
     }
 
     /** A lesson drops the teacher's notice itself when it starts. */
     private void dropAcceptedOffer() {
         var store = new ProgressStore(lab);
-        new IncidentSource(lab)
-                .current()
-                .filter(it -> it.ended().isEmpty())
-                .filter(_ -> store.notice().orElse("").matches("(?s).*`labctl incident start [^`]*`"))
-                .ifPresent(_ -> store.dropNotice());
+        var open = new IncidentSource(lab).current().filter(it -> it.ended().isEmpty());
+        if (open.isPresent() && store.notice().orElse("").matches("(?s).*`labctl incident start [^`]*`")) {
+            store.dropNotice();
+        }
     }
 
     private String reminder(RoomMembership membership) {

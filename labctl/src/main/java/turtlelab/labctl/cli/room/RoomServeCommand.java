@@ -75,12 +75,9 @@ final class RoomServeCommand extends BaseRoomCommand {
         var address = address();
         room().show().ifPresent(RoomServeCommand::refuseSecond);
         var roster = createRoster(plan);
-        try (var _ = CtrlCHandler.interruptsThisThread(
-                        HostingOptions.CLOSE_TIMEOUT,
-                        () -> printErr(
-                                hostsLabs
-                                        ? "Closing the room, and taking its labs down."
-                                        : "Closing the room. All labs keep running."));
+        var closingNotice =
+                hostsLabs ? "Closing the room, and taking its labs down." : "Closing the room. All labs keep running.";
+        try (var _ = CtrlCHandler.interruptsThisThread(HostingOptions.CLOSE_TIMEOUT, () -> printErr(closingNotice));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
                 var _ = hostsLabs ? host(server, roster, plan) : null;

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.support;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
@@ -21,11 +21,14 @@ public final class FaultPrinter {
 
     /** A line for each active fault, and a warning if the fault daemon is not running. */
     public static List<String> lines(LiveLab lab) {
-        var faults = new FaultInjector(lab, ProgressReporter.silent())
-                .active().stream().map(it -> line(it, FaultStore.now()));
-        var warning = Stream.of("The lab's fault daemon, which relays its links, has exited: `labctl up` starts it.")
-                .filter(_ -> lab.faultDaemon().hasDied());
-        return Stream.concat(faults, warning).toList();
+        var lines = new ArrayList<String>();
+        for (var fault : new FaultInjector(lab, ProgressReporter.silent()).active()) {
+            lines.add(line(fault, FaultStore.now()));
+        }
+        if (lab.faultDaemon().hasDied()) {
+            lines.add("The lab's fault daemon, which relays its links, has exited: `labctl up` starts it.");
+        }
+        return lines;
     }
 
     public static ObjectNode json(Fault fault) {

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.labctl.provider.CliSession;
 
@@ -49,9 +48,11 @@ public final class BrowserOpener implements AutoCloseable {
         if (System.getProperty("os.name", "").startsWith("Mac")) {
             return Optional.of("open");
         }
-        return Optional.of("xdg-open")
-                .filter(_ -> Stream.of("DISPLAY", "WAYLAND_DISPLAY").anyMatch(environment::containsKey))
-                .filter(it -> HostTools.findMissing(environment, it).isEmpty());
+        boolean hasDisplay = environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY");
+        if (hasDisplay && HostTools.findMissing(environment, "xdg-open").isEmpty()) {
+            return Optional.of("xdg-open");
+        }
+        return Optional.empty();
     }
 
     @Override

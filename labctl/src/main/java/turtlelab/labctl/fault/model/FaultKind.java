@@ -48,13 +48,13 @@ public enum FaultKind {
             .with(Trait.MAINTAINED)),
     DISK_FULL(define(Effect.CONTROL_SOCKET, "NODES", "every write fails")
             .with(Trait.FATAL)
-            .onNodes(_ -> new NodeFaults(true, false, 0, 0, 1))),
+            .onNodes(_ -> NodeFaults.FULL_DISK)),
     DISK_SLOW(define(Effect.CONTROL_SOCKET, "NODES 200ms", "every sync takes longer")
             .in(FaultUnit.TIME)
-            .onNodes(it -> new NodeFaults(false, false, (long) it, 0, 1))),
+            .onNodes(it -> NodeFaults.ofSlowDisk((long) it))),
     DISK_ERROR(define(Effect.CONTROL_SOCKET, "NODES", "every sync fails")
             .with(Trait.FATAL)
-            .onNodes(_ -> new NodeFaults(false, true, 0, 0, 1))),
+            .onNodes(_ -> NodeFaults.FAILING_DISK)),
     WIPE(define(Effect.DAMAGE, "NODES", "killed; its data is deleted")
             .with(Trait.ENDS_AT_START)
             .injectedBy(FaultActions.WIPE)),
@@ -73,15 +73,15 @@ public enum FaultKind {
             .injectedBy(FaultActions.MOVE_LEADER)),
     CLOCK_OFFSET(define(Effect.CONTROL_SOCKET, "NODES +10m", "its wall clock is off")
             .in(FaultUnit.OFFSET)
-            .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
+            .onNodes(it -> NodeFaults.ofClockOffset((long) it))),
     CLOCK_JUMP(define(Effect.CONTROL_SOCKET, "NODES +1h", "its wall clock keeps jumping")
             .in(FaultUnit.OFFSET)
             .labelled("clock-strobe")
             .with(Trait.PERIODIC)
-            .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
+            .onNodes(it -> NodeFaults.ofClockOffset((long) it))),
     CLOCK_DRIFT(define(Effect.CONTROL_SOCKET, "NODES +10%", "all its clocks run fast or slow")
             .in(FaultUnit.DRIFT)
-            .onNodes(it -> new NodeFaults(false, false, 0, 0, 1 + it))),
+            .onNodes(it -> NodeFaults.ofClockRate(1 + it))),
     DNS_WRONG(define(Effect.DNS, "", "names resolve to a dead address")),
     DNS_SLOW(define(Effect.DNS, "2s", "responses are delayed").in(FaultUnit.TIME)),
     DNS_MISSING(define(Effect.DNS, "", "queries are dropped"));

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /**
@@ -83,8 +82,9 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
             boolean isLong = group.equals(SEVERE) && fault.startsWith("pause");
             int seconds = isLong ? random.nextInt(7, 11) : random.nextInt(3, 6);
             seconds = quiet < length.toSeconds() ? (int) Math.min(seconds, quiet - at) : seconds;
-            var mild = pick(MILD, random).filter(_ -> random.nextInt(3) == 0);
-            for (var each : Stream.concat(mild.stream(), Stream.of(fault)).toList()) {
+            var mild = pick(MILD, random);
+            boolean addsMild = mild.isPresent() && random.nextInt(3) == 0;
+            for (var each : addsMild ? List.of(mild.get(), fault) : List.of(fault)) {
                 var end = FaultSpec.parse(each).kind().isInstant() ? "" : ", for " + seconds + "s";
                 text.append("at %ds: %s%s%n".formatted(at, each, end));
             }

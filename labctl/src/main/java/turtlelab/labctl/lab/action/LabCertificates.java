@@ -45,7 +45,9 @@ public record LabCertificates(LiveLab lab) {
         var labCa = lab.authority();
         var local = subjects().stream().filter(it -> !isSecured() || it.hosts().isEmpty());
         var all = new ArrayList<>(List.of(CertStatus.of(labCa, LabCa.SELF)));
-        nodes().filter(_ -> isSecured()).forEach(it -> all.addAll(it.inspect()));
+        if (isSecured()) {
+            nodes().forEach(it -> all.addAll(it.inspect()));
+        }
         local.forEach(it -> all.add(CertStatus.of(labCa, it)));
         return all;
     }

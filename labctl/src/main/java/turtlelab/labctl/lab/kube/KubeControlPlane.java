@@ -56,8 +56,8 @@ public final class KubeControlPlane {
     /** Starts what is not running, and waits until it is ready. */
     public void start(Options options, ProgressReporter progress) throws IOException, InterruptedException {
         var program = apiserver.locate(lab.programs());
-        var manager =
-                Optional.of(controllers).filter(_ -> options.withControllers).map(it -> it.locate(lab.programs()));
+        Optional<Path> manager =
+                options.withControllers ? Optional.of(controllers.locate(lab.programs())) : Optional.empty();
         var deadline = Deadline.in(options.timeout, lab.time());
         if (apiserver.process().isEmpty()) {
             prepare(options.port.orElse(port()));

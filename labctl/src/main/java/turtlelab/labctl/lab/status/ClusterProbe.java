@@ -3,13 +3,13 @@ package turtlelab.labctl.lab.status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.client.NodeStatus;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.client.NodeClient;
@@ -116,24 +116,16 @@ public record ClusterProbe(LiveLab lab) {
         return ExitErrors.find(lab.lastLogLines(node, ExitErrors.LINES), lab.hasLocalFiles(node));
     }
 
-    /** Compares the nodes at these client URLs, for a lab whose files belong to another user. */
-    public static Optional<ClusterSplit> findSplit(List<String> urls, Duration timeout) throws InterruptedException {
-        var statuses = InParallel.map(
-                urls, url -> new NodeClient(url, timeout).status().toOptional());
-        var reports = new ArrayList<NodeReport>();
-        var clients = new HashMap<NodeSpec, NodeClient>();
-        for (int i = 0; i < urls.size(); i++) {
-            var address = "127.0.0." + (i + 1); // only tells the nodes apart
-            var node = new NodeSpec("node" + i, address, address);
-            clients.put(node, new NodeClient(urls.get(i), timeout));
-            statuses.get(i).ifPresent(it -> reports.add(NodeReport.of(node, it)));
-        }
-        return ClusterSplit.find(
-                reports,
-                node -> Objects.requireNonNull(clients.get(node))
-                        .members()
-                        .toOptional()
-                        .orElse(List.of()));
+    /** How many nodes at these client URLs are outside the main cluster, for a lab of another user. */
+    public static int countOutsiders(List<String> urls, Duration timeout) throws InterruptedException {
+        var nodes = InParallel.map(urls, url -> {
+            var client = new NodeClient(url, timeout);
+            Supplier<List<RemoteMember>> members =
+                    () -> client.members().toOptional().orElse(List.of());
+            return client.status().toOptional().map(it -> new ClusterSplit.Node(url, it, members));
+        });
+        return ClusterSplit.countOutsiders(
+                nodes.stream().flatMap(Optional::stream).toList());
     }
 
     private LabStatus compare(List<NodeReport> reports) {

@@ -3,10 +3,13 @@ package turtlelab.labctl.lab.status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
@@ -26,10 +29,27 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
                     + " To restore by hand, give each node its own --name and --initial-advertise-peer-urls,"
                     + " and all the same --initial-cluster";
 
-    private record Node(NodeSpec spec, NodeStatus status) {
+    private static final Comparator<List<Node>> MAIN_CLUSTER_FIRST =
+            Comparator.comparing((List<Node> it) -> leaders(it).isEmpty()).thenComparingInt(it -> -it.size());
+
+    /** A responding node. Its member list is fetched only if several nodes lead. */
+    record Node(String name, NodeStatus status, Supplier<List<RemoteMember>> members) {
 
         boolean follows(Node leader) {
             return status.leader() == leader.status.memberId() && status.term() == leader.status.term();
+        }
+
+        boolean sharesTermOrId(Node other) {
+            return !equals(other)
+                    && (status.term() == other.status.term() || status.memberId() == other.status.memberId());
+        }
+
+        /** The leader whose cluster it belongs to; the first one if it follows none of them. */
+        Node leaderAmong(List<Node> leaders) {
+            if (leaders.contains(this)) {
+                return this;
+            }
+            return leaders.stream().filter(this::follows).findFirst().orElse(leaders.getFirst());
         }
     }
 
@@ -40,11 +60,14 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
      */
     static Optional<ClusterSplit> find(List<NodeReport> reports, Function<NodeSpec, List<RemoteMember>> memberLists) {
         var nodes = new ArrayList<Node>();
-        reports.forEach(report -> report.status().ifPresent(it -> nodes.add(new Node(report.node(), it))));
-        boolean hasIds = nodes.stream().allMatch(it -> it.status.clusterId() != 0);
-        var byId = group(nodes, it -> hasIds ? it.status.clusterId() : 0);
-        var clusters = new ArrayList<List<Node>>();
-        byId.forEach(sameId -> clusters.addAll(divideByLeader(sameId, memberLists)));
+        var specs = new HashMap<String, NodeSpec>();
+        for (var report : reports) {
+            var spec = report.node();
+            specs.put(spec.name(), spec);
+            report.status().ifPresent(it -> nodes.add(new Node(spec.name(), it, () -> memberLists.apply(spec))));
+        }
+        var byId = groupByClusterId(nodes);
+        var clusters = divide(nodes);
         var twins = group(nodes, it -> it.status.memberId()).stream()
                 .filter(it -> it.size() > 1)
                 .findFirst();
@@ -57,16 +80,34 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
         }
         twins.ifPresent(it -> causes.add(describeTwins(it)));
         var cause = causes.isEmpty() ? describeLeaders(clusters) : String.join(". ", causes);
-        clusters.sort(
-                Comparator.comparing((List<Node> it) -> leaders(it).isEmpty()).thenComparingInt(it -> -it.size()));
+        clusters.sort(MAIN_CLUSTER_FIRST);
         var repair = twins.isPresent() ? RESTORE_AGAIN : describeReplacing(clusters);
-        return Optional.of(new ClusterSplit(
-                cause,
-                repair,
-                clusters.stream()
-                        .map(it -> it.stream().map(Node::spec).toList())
-                        .toList(),
-                clusters.size() > byId.size()));
+        var clusterSpecs = new ArrayList<List<NodeSpec>>();
+        for (var cluster : clusters) {
+            clusterSpecs.add(cluster.stream()
+                    .map(it -> Objects.requireNonNull(specs.get(it.name)))
+                    .toList());
+        }
+        return Optional.of(new ClusterSplit(cause, repair, List.copyOf(clusterSpecs), clusters.size() > byId.size()));
+    }
+
+    /** How many of these nodes are outside the main cluster. */
+    static int countOutsiders(List<Node> nodes) {
+        var main = divide(nodes).stream().min(MAIN_CLUSTER_FIRST).orElse(List.of());
+        return nodes.size() - main.size();
+    }
+
+    private static List<List<Node>> divide(List<Node> nodes) {
+        var clusters = new ArrayList<List<Node>>();
+        for (var sameId : groupByClusterId(nodes)) {
+            clusters.addAll(divideByLeader(sameId));
+        }
+        return clusters;
+    }
+
+    private static Collection<List<Node>> groupByClusterId(List<Node> nodes) {
+        boolean hasIds = nodes.stream().allMatch(it -> it.status.clusterId() != 0);
+        return group(nodes, it -> hasIds ? it.status.clusterId() : 0);
     }
 
     /** The responding nodes outside the main cluster. */
@@ -83,21 +124,17 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
      * A deposed leader may still claim its role. But one cluster never has two leaders with one ID
      * or of one term, nor two that are each followed by a majority of their members.
      */
-    private static Collection<List<Node>> divideByLeader(
-            List<Node> nodes, Function<NodeSpec, List<RemoteMember>> memberLists) {
+    private static Collection<List<Node>> divideByLeader(List<Node> nodes) {
         var leaders = leaders(nodes);
         if (leaders.size() < 2) {
             return List.of(nodes);
         }
         var followed = leaders.stream()
-                .filter(it -> hasQuorum(it, nodes, memberLists.apply(it.spec)))
+                .filter(it -> hasQuorum(it, nodes, it.members.get()))
                 .toList();
         var rivals = new ArrayList<Node>();
         for (var leader : leaders) {
-            boolean isRival = leaders.stream()
-                    .anyMatch(it -> !it.equals(leader)
-                            && (it.status.term() == leader.status.term()
-                                    || it.status.memberId() == leader.status.memberId()));
+            boolean isRival = leaders.stream().anyMatch(leader::sharesTermOrId);
             if (isRival || (followed.size() > 1 && followed.contains(leader))) {
                 rivals.add(leader);
             }
@@ -105,11 +142,7 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
         if (rivals.isEmpty()) {
             return List.of(nodes);
         }
-        return group(
-                nodes,
-                node -> rivals.contains(node)
-                        ? node
-                        : rivals.stream().filter(node::follows).findFirst().orElse(rivals.getFirst()));
+        return group(nodes, node -> node.leaderAmong(rivals));
     }
 
     private static boolean hasQuorum(Node leader, List<Node> nodes, List<RemoteMember> members) {
@@ -161,15 +194,13 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
     }
 
     private static String describeReplacing(List<List<Node>> clusters) {
-        var commands = clusters.stream()
-                .skip(1)
-                .flatMap(List::stream)
-                .map(it -> "`labctl replace %s`".formatted(it.spec.name()));
+        var commands =
+                clusters.stream().skip(1).flatMap(List::stream).map(it -> "`labctl replace %s`".formatted(it.name));
         return "to keep the cluster of %s, copy the keys that only the others have, then run %s"
                 .formatted(names(clusters.getFirst()), commands.collect(Collectors.joining(" and ")));
     }
 
     private static String names(List<Node> nodes) {
-        return nodes.stream().map(it -> it.spec.name()).collect(Collectors.joining(", "));
+        return nodes.stream().map(it -> it.name).collect(Collectors.joining(", "));
     }
 }

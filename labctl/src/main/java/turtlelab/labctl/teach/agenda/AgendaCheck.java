@@ -51,13 +51,8 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
         } else {
             long fit = Math.max(0, available.getAsLong() - SERVER) / Math.max(1, most);
             what += "; %s are available".formatted(SizeFormat.of(available.getAsLong()));
-            findings.add(
-                    fit >= seats
-                            ? Diagnostic.ok(what)
-                            : Diagnostic.problem(
-                                    what,
-                                    "host at most %d seats here, and the others with `labctl room host` elsewhere"
-                                            .formatted(fit)));
+            var fix = "host at most %d seats here, and the others with `labctl room host` elsewhere".formatted(fit);
+            findings.add(fit >= seats ? Diagnostic.ok(what) : Diagnostic.problem(what, fix));
         }
         return findings;
     }

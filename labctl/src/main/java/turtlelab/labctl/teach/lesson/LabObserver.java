@@ -65,7 +65,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
                 lesson.checks(CheckKeyword.CLUSTERS) ? probe.countClusters(status) : 0,
                 faults.faults().stream().map(Fault::words).toList(),
                 keys,
-                leader.filter(_ -> measures).map(this::writeMillis).orElse(ObservedLab.NO_WRITE),
+                measures && leader.isPresent() ? writeMillis(leader.get()) : ObservedLab.NO_WRITE,
                 collector.facts());
     }
 

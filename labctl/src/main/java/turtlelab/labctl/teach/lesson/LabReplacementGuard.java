@@ -1,7 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
@@ -53,10 +52,10 @@ public record LabReplacementGuard(LiveLab lab) {
     private static Optional<Long> userKeys(NodeClient node, boolean isShop) {
         var store = new ShopStore(node);
         var all = store.count("");
-        long own = Stream.of(ShopOrder.PREFIX, "shop/")
-                .filter(_ -> isShop)
-                .mapToLong(it -> store.count(it).orElse(0L))
-                .sum();
+        long own = isShop
+                ? store.count(ShopOrder.PREFIX).orElse(0L)
+                        + store.count("shop/").orElse(0L)
+                : 0;
         long ofV2 = node.v2("/").toOptional().stream()
                 .flatMap(it -> it.path("node").path("nodes").valueStream())
                 .filter(it -> !(isShop && it.path("key").asText().equals(ShopStore.SESSIONS)))

@@ -120,7 +120,7 @@ public final class LessonChecker {
     private Optional<String> findResult(Lesson lesson, LessonProgress progress, List<LessonObservation> history) {
         var step = lesson.step(progress.step());
         if (step.repeatsMoves()) {
-            return folder.saved(RULE_EFFECT_KEY).filter(_ -> progress.hasBegun());
+            return progress.hasBegun() ? folder.saved(RULE_EFFECT_KEY) : Optional.empty();
         }
         var checker = new SafetyChecker(observedIn(progress, history));
         return step.clauses()

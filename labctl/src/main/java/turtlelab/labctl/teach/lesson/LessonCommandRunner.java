@@ -101,12 +101,13 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
             case "etcdctl" ->
                 args.containsAll(List.of("snapshot", "restore")) ? programs.realEtcdutl() : programs.realEtcdctl();
             case "etcdutl" -> programs.realEtcdutl();
-            case "kubectl" ->
-                Optional.of(host.programs()
-                        .onPath("kubectl")
-                        .filter(_ -> new KubeControlPlane(lab()).exists())
-                        .orElseThrow(
-                                () -> new RefusedLineException("it needs kubectl on the PATH, and `labctl kube up`")));
+            case "kubectl" -> {
+                var kubectl = host.programs().onPath("kubectl");
+                if (kubectl.isEmpty() || !new KubeControlPlane(lab()).exists()) {
+                    throw new RefusedLineException("it needs kubectl on the PATH, and `labctl kube up`");
+                }
+                yield kubectl;
+            }
             default -> Optional.empty();
         };
     }

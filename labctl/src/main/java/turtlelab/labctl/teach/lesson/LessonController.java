@@ -178,8 +178,8 @@ public final class LessonController {
      */
     public void stop() throws InterruptedException {
         if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
-            var machines = host.machines().filter(_ -> store.target().onMachines());
-            if (machines.isPresent()) {
+            var machines = host.machines();
+            if (machines.isPresent() && store.target().onMachines()) {
                 new MachineReset(machines.get(), ProgressReporter.silent()).run();
                 var original = host.described().withNodes(machines.get().lab().nodes());
                 new UpAction(host.live(original), ProgressReporter.silent(), Duration.ZERO).provisionAll();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
@@ -72,7 +73,8 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         var nodes = lab.lab().nodes().subList(0, setup.nodes());
         boolean hasClock = !runner.lesson().isIncident()
                 && new SlowMotionMessages(lab).unsupportedReason().isEmpty();
-        var leader = setup.leader().filter(_ -> hasClock && setup.nodes() > setup.size() / 2);
+        boolean hasQuorum = setup.nodes() > setup.size() / 2;
+        Optional<String> leader = hasClock && hasQuorum ? setup.leader() : Optional.empty();
         if (hasClock) {
             lab.faultDaemon().startWithoutPauseLimit(leader.isPresent() ? ClockSpeed.HAND : ClockSpeed.FULL);
         }
@@ -120,8 +122,10 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 .withTls(lessonSetup.tls())
                 .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
                 .withNodes(lessonSetup.size());
+        if (engine != Engine.ETCD) {
+            return lab;
+        }
         return programs.etcd()
-                .filter(_ -> engine == Engine.ETCD)
                 .map(it -> lab.withBinary(lab.nodes(), it.toAbsolutePath().toString()))
                 .orElse(lab);
     }

@@ -128,9 +128,11 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
 
     /** The fix if its nodes run an etcd that is not installed; a start would offer the download. */
     public Optional<String> findMissingEtcd() {
-        return Optional.of("there is no such etcd: run `labctl tools install %s`"
-                        .formatted(target.choice().binary().orElse("etcd@3.5")))
-                .filter(_ -> runsEtcd() && etcd().isEmpty());
+        if (!runsEtcd() || etcd().isPresent()) {
+            return Optional.empty();
+        }
+        var release = target.choice().binary().orElse("etcd@3.5");
+        return Optional.of("there is no such etcd: run `labctl tools install %s`".formatted(release));
     }
 
     /** The programs of other projects that it needs, as far as they are installed. */

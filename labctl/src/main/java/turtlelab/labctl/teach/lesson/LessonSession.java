@@ -39,7 +39,7 @@ public record LessonSession(
 
     /** The text of this step. */
     public String text() {
-        return placeholders.expand(step().recorded().filter(_ -> isRecorded).orElse(step().text()));
+        return placeholders.expand(isRecorded ? step().recorded().orElse(step().text()) : step().text());
     }
 
     /** The commands in the text that a lesson may run, as they appear there. */
@@ -59,8 +59,10 @@ public record LessonSession(
 
     /** The step's graded question. */
     public Optional<LessonStep.LiveQuestion> question() {
+        if (isRecorded) {
+            return Optional.empty();
+        }
         return step().question()
-                .filter(_ -> !isRecorded)
                 .map(it -> new LessonStep.LiveQuestion(
                         placeholders.expand(it.ask()),
                         it.choices().stream().map(placeholders::expand).toList()));
@@ -86,8 +88,8 @@ public record LessonSession(
                         placeholders.expand(it.ask()),
                         it.answers(),
                         Optional.of(progress.here().chosen()).filter(n -> n > 0),
-                        Optional.of(it.right()).filter(_ -> progress.met()),
-                        Optional.of(placeholders.expand(it.because())).filter(_ -> progress.met())));
+                        progress.met() ? Optional.of(it.right()) : Optional.empty(),
+                        progress.met() ? Optional.of(placeholders.expand(it.because())) : Optional.empty()));
     }
 
     LessonSession with(LessonProgress other) {

@@ -55,7 +55,8 @@ public final class LessonSource implements LabEventSource {
         var progress = session.progress();
         var notice = store.notice();
         var unmet = session.unmet().stream().findFirst();
-        var why = Optional.of(session.placeholders().expand(lesson.why())).filter(_ -> progress.isFinished());
+        Optional<String> why =
+                progress.isFinished() ? Optional.of(session.placeholders().expand(lesson.why())) : Optional.empty();
         // Until then, the text's commands have placeholders for their addresses.
         var text = progress.hasBegun() ? session.text() : "Setting up this step …";
         var texts = new ArrayList<>(List.of(lesson.goal(), text));

@@ -63,8 +63,9 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
     }
 
     private ObservedLab withNewLines(LogConsumer consumer) throws InterruptedException {
-        var live = lab.get().filter(_ -> lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED));
-        if (live.isEmpty()) {
+        boolean needsLogs = lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED);
+        var live = lab.get();
+        if (!needsLogs || live.isEmpty()) {
             return consumer.accept(NodeLogReader.NewLines.NONE);
         }
         var cursors = store.logCursors();

@@ -106,8 +106,8 @@ final class ConfigFile {
     private void readKey(String path, JsonNode value) throws ConfigException {
         var inSection = ConfigKeys.flagAt(path);
         var name = inSection.orElse(path.toLowerCase(Locale.ROOT));
-        var flag = NodeFlags.find(name).filter(_ -> !NOT_IN_FILE.contains(name)).orElse(null);
-        if (flag == null) {
+        var flag = NodeFlags.find(name).orElse(null);
+        if (flag == null || NOT_IN_FILE.contains(name)) {
             warnings.add("%s: unrecognized key %s%s".formatted(at(path), path, hint(path)));
             return;
         }

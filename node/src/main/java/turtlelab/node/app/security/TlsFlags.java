@@ -67,14 +67,14 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         if (url.isEmpty()) {
             return;
         }
+        if (ofPeers) {
+            var address = url.get().host() + ":" + url.get().port();
+            throw ConfigException.refused("cannot listen on TLS for " + address
+                    + ": KeyFile and CertFile are not presented (--peer-cert-file, --peer-key-file)");
+        }
         throw ConfigException.refused(
-                ofPeers
-                        ? ("cannot listen on TLS for %s:%d:"
-                                        + " KeyFile and CertFile are not presented (--peer-cert-file, --peer-key-file)")
-                                .formatted(url.get().host(), url.get().port())
-                        : "TLS key/cert (--cert-file, --key-file) must be provided for client url "
-                                + url.get()
-                                + " with HTTPS scheme");
+                "TLS key/cert (--cert-file, --key-file) must be provided for client url %s with HTTPS scheme"
+                        .formatted(url.get()));
     }
 
     /** Warnings about likely misconfigurations. */

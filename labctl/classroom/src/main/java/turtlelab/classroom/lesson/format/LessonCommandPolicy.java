@@ -50,14 +50,15 @@ public record LessonCommandPolicy(LessonScope scope) {
             case "discovery" -> afterVerb.forEach(scope::checkAddresses);
             case "dns", "auto" -> checkAddressesAmong(afterVerb);
             case "kube" -> afterVerb.forEach(it -> require(false, it));
-            case "kubectl" ->
-                require(
-                        String.join(" ", rest)
-                                .matches("(?s)(get|describe|delete|label|create"
-                                        + " (configmap|secret generic|namespace)) .*"),
-                        String.join(" ", args));
-            case "fault" ->
-                afterVerb.stream().filter(_ -> operands.contains("script")).forEach(flags::checkScript);
+            case "kubectl" -> {
+                var allowed = "(?s)(get|describe|delete|label|create (configmap|secret generic|namespace)) .*";
+                require(String.join(" ", rest).matches(allowed), String.join(" ", args));
+            }
+            case "fault" -> {
+                if (operands.contains("script")) {
+                    afterVerb.forEach(flags::checkScript);
+                }
+            }
             default -> operands.forEach(it -> require(!it.contains("/"), it));
         }
         return command.matches("dns|discovery") && operands.contains("serve");

@@ -1,6 +1,7 @@
 package turtlelab.classroom.room.learner;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import turtlelab.classroom.web.WebException;
@@ -30,11 +31,21 @@ public final class SeatSession {
      * @return why the seat ended; empty if the learner left or rejoined
      */
     public Optional<String> run(RoomMembership membership, SeatClient client) throws InterruptedException {
+        return runUntil(membership.ends(), membership, client);
+    }
+
+    /** The same for a hosted seat. It holds the participant's progress, so it must not expire as a laptop's does. */
+    public Optional<String> runWithoutExpiry(RoomMembership membership, SeatClient client) throws InterruptedException {
+        return runUntil(Instant.MAX, membership, client);
+    }
+
+    private Optional<String> runUntil(Instant end, RoomMembership membership, SeatClient client)
+            throws InterruptedException {
         var reporter = new SeatReporter(client, time);
         var listener = new NoticeListener(client, learner, membership.mayReset());
         var thread = Thread.ofPlatform().daemon().name("room").start(() -> listen(listener, reporter));
         try {
-            return report(membership, reporter);
+            return report(end, membership, reporter);
         } catch (WebException unseated) {
             return Optional.of(unseated.reason());
         } finally {
@@ -42,9 +53,10 @@ public final class SeatSession {
         }
     }
 
-    private Optional<String> report(RoomMembership membership, SeatReporter reporter) throws InterruptedException {
+    private Optional<String> report(Instant end, RoomMembership membership, SeatReporter reporter)
+            throws InterruptedException {
         while (folder.membership().equals(Optional.of(membership))) {
-            if (wall.instant().isAfter(membership.ends())) {
+            if (wall.instant().isAfter(end)) {
                 return Optional.of("your seat has ended (after %d hours)".formatted(RoomMembership.LIFETIME.toHours()));
             }
             reporter.report(membership.shared(learner.progress()));

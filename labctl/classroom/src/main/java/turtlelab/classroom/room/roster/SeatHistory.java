@@ -38,8 +38,9 @@ public record SeatHistory(
     SeatHistory with(SeatMessage.At at) {
         var details = at.details();
         var name = RoomText.escape(at.lesson());
-        var lesson = Stream.of(new LessonResult(name, at.step(), at.attempts(), at.hints()))
-                .filter(_ -> !name.isEmpty());
+        Stream<LessonResult> lesson = name.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new LessonResult(name, at.step(), at.attempts(), at.hints()));
         var prediction =
                 Stream.of(new Prediction(name, at.step(), details.prediction())).filter(it -> it.answer() > 0);
         return new SeatHistory(

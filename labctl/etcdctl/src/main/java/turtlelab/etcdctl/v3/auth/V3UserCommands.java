@@ -55,14 +55,8 @@ record V3UserCommands(AuthCommandContext context, StdStreams streams) {
                 new V3RoleCommands(context).show(role);
             }
         } else {
-            context.display()
-                    .message(
-                            user,
-                            List.of(
-                                    title,
-                                    user.getRolesList().stream()
-                                            .map(" "::concat)
-                                            .collect(Collectors.joining("", "Roles:", ""))));
+            var roles = user.getRolesList().stream().map(" "::concat).collect(Collectors.joining("", "Roles:", ""));
+            context.display().message(user, List.of(title, roles));
         }
     }
 

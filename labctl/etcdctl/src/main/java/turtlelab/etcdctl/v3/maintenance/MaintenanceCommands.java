@@ -136,12 +136,10 @@ public final class MaintenanceCommands {
         var error = "";
         for (var endpoint : endpoints) {
             try {
-                found.add(new EndpointHash(
+                var hash = cluster.callEndpoint(
                         endpoint,
-                        cluster.callEndpoint(
-                                endpoint,
-                                channel ->
-                                        MaintenanceGrpc.newBlockingStub(channel).hashKV(request))));
+                        channel -> MaintenanceGrpc.newBlockingStub(channel).hashKV(request));
+                found.add(new EndpointHash(endpoint, hash));
             } catch (GrpcCallException e) {
                 error = CtlErrors.text(e);
                 streams.err()

@@ -116,7 +116,7 @@ final class NodeWatcher implements AutoCloseable {
         var leader = status.isLeader()
                 ? node.name()
                 : names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
-        health.onStatus(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
+        health.onStatus(status, status.knowsALeader() ? Optional.of(leader) : Optional.empty());
     }
 
     private Duration announceExitError() {
