@@ -1,7 +1,6 @@
 package turtlelab.node.discovery;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +32,6 @@ public record InitialCluster(SortedMap<String, UrlSet> members) {
 
     public Optional<UrlSet> find(String name) {
         return Optional.ofNullable(members.get(name));
-    }
-
-    public Collection<UrlSet> urlSets() {
-        return members.values();
     }
 
     /** Whether two entries claim the same URL. */

@@ -48,12 +48,4 @@ public sealed interface ReconcileStep {
             return failure;
         }
     }
-
-    /** Whether it changes the members. */
-    default boolean changesMembers() {
-        return switch (this) {
-            case Nominate _, Promote _, Remove _ -> true;
-            case Settled _, Hold _, AcceptSize _, Forget _, TransferLeader _ -> false;
-        };
-    }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import turtlelab.junit.TurtleCluster;
@@ -33,12 +34,14 @@ class FailoverTest {
     }
 
     @Test
-    void anIsolatedNodeAcknowledgesNoWrite() {
-        CLUSTER.inject("isolate turtle1"); // healed after the test
-
+    void anIsolatedNodeAcknowledgesNoWrite() throws Exception {
         try (var client = Client.builder().endpoints(CLUSTER.endpoints().get(0)).build()) {
+            client.getKVClient().put(KEY, GOLD).get(30, SECONDS); // shows that the endpoint works without the fault
+
+            CLUSTER.inject("isolate turtle1"); // healed after the test
+
             var put = client.getKVClient().put(KEY, GOLD);
-            assertThrows(Exception.class, () -> put.get(3, SECONDS));
+            assertThrows(TimeoutException.class, () -> put.get(3, SECONDS));
         }
     }
 }

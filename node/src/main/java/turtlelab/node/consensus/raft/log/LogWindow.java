@@ -64,7 +64,8 @@ public final class LogWindow {
     public RaftEntry get(long index) {
         var entry = holds(index) ? ring[slot(index)] : null;
         if (entry == null) {
-            throw new IllegalArgumentException("no entry " + index + " does not follow " + start);
+            throw new IllegalArgumentException("entry %d is not in memory, which holds the entries after %d up to %d"
+                    .formatted(index, start.index(), lastIndex()));
         }
         return entry;
     }
