@@ -23,14 +23,22 @@ import turtlelab.common.base.Clock;
 /**
  * A TCP or Unix socket whose waits are interruptible and share one time limit. Only waiting counts
  * against the limit, so a client that is still loading classes does not time out its server.
+ *
+ * <p>A suspension of this process, as on a laptop that swaps, cannot be told from waiting. So the socket waits in
+ * slices, and a slice that ends late costs only its planned length.
  */
 final class ChannelSocket extends Socket {
+    private static final int SLICES = 4;
+
     private final SocketChannel channel;
     private final Selector selector;
+    private final Clock time;
     private long nanosLeft;
+    private long sliceNanos;
 
-    ChannelSocket(SocketChannel channel) throws IOException {
+    ChannelSocket(SocketChannel channel, Clock time) throws IOException {
         this.channel = channel;
+        this.time = time;
         try {
             channel.configureBlocking(false);
             selector = Selector.open();
@@ -43,6 +51,7 @@ final class ChannelSocket extends Socket {
     /** Limits the sum of all further waits. */
     void limit(Duration timeout) {
         nanosLeft = timeout.toNanos();
+        sliceNanos = Math.ceilDiv(nanosLeft, SLICES);
     }
 
     @Override
@@ -74,14 +83,15 @@ final class ChannelSocket extends Socket {
                     ? new SocketTimeoutException("i/o timeout")
                     : new ReadTimeoutException();
         }
-        long begin = Clock.SYSTEM.nanos();
+        long planned = Math.min(nanosLeft, sliceNanos);
+        long begin = time.nanos();
         try {
             channel.register(selector, operation);
-            selector.select(_ -> {}, TimeUnit.NANOSECONDS.toMillis(nanosLeft) + 1);
+            selector.select(_ -> {}, TimeUnit.NANOSECONDS.toMillis(planned) + 1);
         } catch (ClosedSelectorException | CancelledKeyException _) {
             throw new AsynchronousCloseException();
         }
-        nanosLeft -= Clock.SYSTEM.nanos() - begin;
+        nanosLeft -= Math.min(time.nanos() - begin, planned);
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import turtlelab.common.base.Clock;
 import turtlelab.common.base.SocketUrl;
 import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.tls.Tls;
@@ -59,7 +60,8 @@ public final class HttpConnection implements AutoCloseable {
                 ? unix.get().address()
                 : new InetSocketAddress(InetAddress.getByName(server.host()), server.port());
         var socket = new ChannelSocket(
-                unix.isPresent() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open());
+                unix.isPresent() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open(),
+                Clock.SYSTEM);
         try {
             socket.limit(connectTimeout);
             socket.connect(address);
