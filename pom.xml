@@ -678,86 +678,31 @@
         <errorprone.main>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</errorprone.main>
         <!-- Tests hand in null on purpose and let JUnit fill fields: no NullAway there. -->
         <errorprone.test>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF</errorprone.test>
-        <!--
-          Error Prone's own selection, without
-          AvoidCommonTypeNames: nested words such as V2Result.Error are read with their outer name.
-          ImmutableEnumChecker: libraries seldom mark their immutable types, gRPC's Status among them.
-          InlineFormatString: a constant's name may say what a format is for.
-          MissingSummary: a lone @return or @throws may say all there is to say.
-        -->
-        <errorprone.flags>-Xep:AvoidCommonTypeNames:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF -Xep:MissingSummary:OFF ${errorprone.foreign}</errorprone.flags>
-        <!-- Checks for what we do not use find nothing, and would take a sixth of the time to compile.
-             When you add one of these libraries, remove its group. -->
-        <errorprone.foreign>
-          <!-- Android -->
-          -Xep:BundleDeserializationCast:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF
-          -Xep:IsLoggableTagLength:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF
-          -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF -Xep:RectIntersectReturnValueIgnored:OFF
-          -Xep:RobolectricShadowDirectlyOn:OFF -Xep:WakelockReleasedDangerously:OFF
-          <!-- AutoValue -->
-          -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF
-          -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF
-          -Xep:AutoValueSubclassLeaked:OFF -Xep:AvoidValueSetter:OFF -Xep:DoNotMockAutoValue:OFF
-          <!-- Dagger, Guice and javax.inject -->
-          -Xep:AndroidInjectionBeforeSuper:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF
-          -Xep:CloseableProvides:OFF -Xep:DaggerProvidesNull:OFF -Xep:EmptySetMultibindingContributions:OFF
-          -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF
-          -Xep:GuiceNestedCombine:OFF -Xep:InjectInvalidTargetingOnScopingAnnotation:OFF
-          -Xep:InjectMoreThanOneScopeAnnotationOnClass:OFF -Xep:InjectOnConstructorOfAbstractClass:OFF
-          -Xep:InjectOnMemberAndConstructor:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF
-          -Xep:InjectedConstructorAnnotations:OFF -Xep:JavaxInjectOnAbstractMethod:OFF -Xep:JavaxInjectOnFinalField:OFF
-          -Xep:MisplacedScopeAnnotations:OFF -Xep:MoreThanOneInjectableConstructor:OFF
-          -Xep:OverlappingQualifierAndScopeAnnotation:OFF -Xep:OverridesGuiceInjectableMethod:OFF
-          -Xep:OverridesJavaxInjectableMethod:OFF -Xep:ProvidesMethodOutsideOfModule:OFF
-          -Xep:QualifierOrScopeOnInjectMethod:OFF -Xep:UnnecessaryAssignment:OFF -Xep:UnnecessaryQualifier:OFF
-          -Xep:UseBinds:OFF
-          <!-- Flogger -->
-          -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF
-          -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF
-          -Xep:FloggerStringConcatenation:OFF
-          <!-- Guava's preconditions, caches and multimaps -->
-          -Xep:CacheLoaderNull:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:ExpensiveLenientFormatString:OFF
-          -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:LenientFormatStringValidation:OFF -Xep:MultimapKeys:OFF
-          -Xep:PreconditionsCheckNotNullRepeated:OFF -Xep:PreconditionsInvalidPlaceholder:OFF
-          -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:UnnecessaryCheckNotNull:OFF
-          -Xep:UnnecessaryCopy:OFF
-          <!-- Joda-Time -->
-          -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF
-          -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF
-          -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
-          <!-- JUnit 3 and 4 -->
-          -Xep:ExtendingJUnitAssert:OFF -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF
-          -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4EmptyMethods:OFF
-          -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF
-          -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitAmbiguousTestClass:OFF
-          -Xep:JUnitParameterMethodNotFound:OFF -Xep:ParametersButNotParameterized:OFF -Xep:PreferTestParameter:OFF
-          -Xep:RuleNotRun:OFF -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF
-          <!-- Mockito -->
-          -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF
-          -Xep:MockitoUsage:OFF -Xep:StaticMockMember:OFF
-          <!-- RxJava and SWIG -->
-          -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF
-          <!-- Truth -->
-          -Xep:ChainedAssertionLosesContext:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ShouldHaveEvenArgs:OFF
-          -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF
-          -Xep:TruthIncompatibleType:OFF
-          <!-- The writing of Error Prone's own checks -->
-          -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:InjectOnBugCheckers:OFF
-          -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
-          -Xep:MissingTestCall:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF
-          <!-- Error Prone's annotations for threads, restricted calls, inlining and constants -->
-          -Xep:Immutable:OFF -Xep:RestrictedApi:OFF
-          -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF
-          -Xep:IncompatibleArgumentType:OFF -Xep:IncompatibleModifiers:OFF -Xep:InlineMeInliner:OFF
-          -Xep:InlineMeSuggester:OFF -Xep:InlineMeValidator:OFF -Xep:NonFinalCompileTimeConstant:OFF
-          -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RequiredModifiers:OFF
-        </errorprone.foreign>
         <!-- Whatever is marked @NullMarked is checked; picocli fills the fields of commands. -->
         <nullaway.flags>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=${picocli.filled}</nullaway.flags>
         <picocli.filled>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</picocli.filled>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.3.1</version>
+            <executions>
+              <execution>
+                <id>errorprone-flags</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <files>
+                    <file>${maven.multiModuleProjectDirectory}/.mvn/errorprone.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <!-- Maven would not compile again what was compiled without the checks. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
