@@ -31,7 +31,7 @@ Feature: Disk and clock faults
       Given a healthy lab of 3 turtles
       And Ada has put "hour/1" and "hour/2" under a lease of 600 seconds
       When the fault "clock-strobe all +1h --every 500ms" is injected
-      Then for 2 seconds "hour/1" and "hour/2" exist
+      Then for 4 seconds "hour/1" and "hour/2" exist
 
   Rule: The cluster survives the loss of one node's data
 

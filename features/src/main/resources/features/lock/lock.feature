@@ -15,7 +15,7 @@ Feature: Locks
 
     Scenario: The holder crashes
       Given a healthy lab of 3 turtles
-      And Ada holds the lock "oven" with a TTL of 3 seconds
+      And Ada holds the lock "oven" with a TTL of 5 seconds
       When Bob requests the lock "oven"
       And Ada crashes
       Then within 15 seconds Bob holds the lock

@@ -1,12 +1,11 @@
 package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.features.fixture.CommandLineLab;
@@ -28,7 +28,7 @@ class ClusterFaultsIT {
 
     @BeforeEach
     void create(@TempDir Path folder) throws IOException {
-        lab = new CommandLineLab(folder, "127.0.90");
+        lab = new CommandLineLab(folder);
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ class ClusterFaultsIT {
     void anInterruptedCheckHealsAndGivesAVerdict() throws Exception {
         lab.succeed("up");
         var check = lab.start("check --faults leader-dies --for 5m --history h.jsonl");
-        lab.await(() -> lab.output().contains("kill turtle"));
+        lab.awaitOutput("kill turtle");
 
         check.destroy();
 
@@ -90,13 +90,16 @@ class ClusterFaultsIT {
         lab.succeed("up --nodes 7 --engine etcd");
         var first = lab.succeed("fault add isolate leader").replaceAll("(?s).*(turtle\\d).*", "$1");
 
-        var node = first.equals("turtle1") ? "3" : "2";
-        lab.await(() -> isHealthy("http://127.0.90." + node + ":2379"));
+        awaitHealthy(first.equals("turtle1") ? 2 : 1);
         assertThat(lab.succeed("fault add pause leader")).doesNotContain(first);
     }
 
-    private static boolean isHealthy(String url) {
-        return new NodeClient(url, Duration.ofSeconds(2)).health().toOptional().isPresent();
+    private void awaitHealthy(int turtle) {
+        var node = new NodeClient(lab.clientUrl(turtle), TestTimeouts.ofSeconds(2));
+        eventually(
+                "turtle" + turtle + " is healthy",
+                node::health,
+                it -> it.toOptional().isPresent());
     }
 
     /** {@code -Dpairs.seed} and {@code -Dpairs.count} choose other pairs. */
@@ -121,8 +124,8 @@ class ClusterFaultsIT {
 
         lab.succeed("fault heal --all");
 
-        for (var host : List.of("2", "3", "4")) {
-            lab.await(() -> isHealthy("http://127.0.90." + host + ":2379"));
+        for (int turtle = 1; turtle <= 3; turtle++) {
+            awaitHealthy(turtle);
         }
         assertThat(lab.succeed("ctl member list").lines())
                 .hasSize(3)
@@ -163,7 +166,7 @@ class ClusterFaultsIT {
     @Test
     void clientsReachAHostWithAnUnderscoreAndTheCheckerLogsIn(@TempDir Path folder) throws Exception {
         lab.succeed("up --nodes 1");
-        var hosts = Files.writeString(folder.resolve("hosts"), "127.0.90.2 pond_1\n");
+        var hosts = Files.writeString(folder.resolve("hosts"), lab.address(1) + " pond_1\n");
         lab.export("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
         lab.export("ETCDCTL_API", "2");
         lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync set colour red");

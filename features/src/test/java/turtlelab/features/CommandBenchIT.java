@@ -14,10 +14,10 @@ import turtlelab.features.fixture.CommandLineLab;
 class CommandBenchIT {
     @Test
     void itTimesEveryCommandAndLeavesTheUsersLabAlone(@TempDir Path folder) throws Exception {
-        try (var lab = new CommandLineLab(folder, "127.50.1")) {
+        try (var lab = new CommandLineLab(folder)) {
             lab.script("labctl up --nodes 1");
 
-            var table = lab.script("ETCDCTL_ENDPOINTS=127.50.1.2:2379 labctl bench --commands --rounds 1");
+            var table = lab.script("ETCDCTL_ENDPOINTS=" + lab.clientUrl(1) + " labctl bench --commands --rounds 1");
 
             for (var row : new String[] {"ctl put", "ctl put: JVM start", "status", "fault add", "lesson check"}) {
                 assertThat(table).containsPattern("(?m)^" + row + " +labctl +[1-9]\\d* +ms");

@@ -89,7 +89,7 @@ class CompatibilityIT {
     }
 
     private void replay(Path transcript, Predicate<String> exact) throws Exception {
-        try (var lab = new CommandLineLab(folder, "127.0.91")) {
+        try (var lab = new CommandLineLab(folder)) {
             for (var line : Files.readAllLines(transcript)) {
                 var golden = Json.read(line);
                 var command = golden.path("command").asText();

@@ -2,6 +2,7 @@ package turtlelab.features;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,9 +20,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.BuiltPrograms;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsFaults;
 import turtlelab.labctl.dns.server.DnsServer;
@@ -38,13 +38,13 @@ import turtlelab.labctl.render.ProgressReporter;
 class InterruptedLabctlIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
     private static final String LAB = """
             engine: etcd
             nodes:
-              - { name: turtle1, local: 127.2.37.2, vm: 10.0.0.2 }
-              - { name: turtle2, local: 127.2.37.3, vm: 10.0.0.3 }
-              - { name: turtle3, local: 127.2.37.4, vm: 10.0.0.4 }
+              - { name: turtle1, local: NETWORK.2, vm: 10.0.0.2 }
+              - { name: turtle2, local: NETWORK.3, vm: 10.0.0.3 }
+              - { name: turtle3, local: NETWORK.4, vm: 10.0.0.4 }
             """;
 
     /**
@@ -63,12 +63,13 @@ class InterruptedLabctlIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private Path state;
     private Path output;
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        Files.writeString(folder.resolve("lab.yaml"), LAB);
+        Files.writeString(folder.resolve("lab.yaml"), LAB.replace("NETWORK", network.prefix()));
         state = folder.resolve(".lab");
         output = folder.resolve("said");
         Files.createDirectory(folder.resolve("bin"));
@@ -96,17 +97,8 @@ class InterruptedLabctlIT {
         return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     }
 
-    private static void await(BooleanSupplier what) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, what))
-                .isTrue();
-    }
-
-    private boolean hasPrinted(String words) {
-        try {
-            return Files.exists(output) && Files.readString(output).contains(words);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+    private void awaitOutput(String words) {
+        eventually("labctl prints " + words, () -> Files.readString(output), it -> it.contains(words));
     }
 
     private static int awaitExit(Process labctl) throws InterruptedException {
@@ -120,8 +112,11 @@ class InterruptedLabctlIT {
     }
 
     /** A process that is still being spawned has its variables, but not yet its trap. */
-    private void awaitThreeDaemons() throws InterruptedException {
-        await(() -> daemons().stream().filter(InterruptedLabctlIT::isSleeping).count() == 3);
+    private void awaitThreeDaemons() {
+        eventually(
+                "three daemons run",
+                () -> daemons().stream().filter(InterruptedLabctlIT::isSleeping).count(),
+                it -> it == 3);
     }
 
     private static boolean isSleeping(ProcessHandle process) {
@@ -172,7 +167,7 @@ class InterruptedLabctlIT {
     @Test
     void downCleansUpAfterAnInterruptedUp() throws Exception {
         var up = labctl("up");
-        await(() -> Files.exists(state.resolve("lab.json")));
+        eventually("the lab is recorded", () -> Files.exists(state.resolve("lab.json")));
         up.destroy();
         assertThat(awaitExit(up)).isEqualTo(143);
         down();
@@ -186,7 +181,7 @@ class InterruptedLabctlIT {
         awaitExit(up);
 
         var down = labctl("down", "--timeout", "300");
-        await(() -> hasPrinted("stopping"));
+        awaitOutput("stopping");
         down.destroyForcibly();
         awaitExit(down);
         assertThat(daemons()).hasSize(3);
@@ -201,13 +196,13 @@ class InterruptedLabctlIT {
         assertThat(interruptedOutput(up)).startsWith("labctl: interrupted. Progress is recorded");
 
         var start = labctl("start");
-        await(() -> hasPrinted("running already"));
+        awaitOutput("running already");
         assertThat(interruptedOutput(start)).startsWith("labctl: interrupted. Started nodes keep running");
 
         var down = labctl("down", "--timeout", "300");
         for (int number = 1; number <= 3; number++) {
             var stopping = "turtle" + number + ": stopping";
-            await(() -> hasPrinted(stopping));
+            awaitOutput(stopping);
         }
         assertThat(interruptedOutput(down)).startsWith("labctl: interrupted. What is left stays recorded");
         assertThat(daemons()).hasSize(3);
@@ -219,9 +214,9 @@ class InterruptedLabctlIT {
     void anInterruptedDnsClusterIsRemovedWithItsRecords() throws Exception {
         var zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
         int empty = zone.records(Duration.ZERO).size();
-        var address = new InetSocketAddress("127.2.37.1", 0);
+        var address = new InetSocketAddress(network.address(1), 0);
         try (var server = DnsServer.open(address, zone, DnsFaults.NONE, Clock.SYSTEM)) {
-            var at = "127.2.37.1:" + server.address().getPort();
+            var at = network.address(1) + ":" + server.address().getPort();
             var create = labctl("dns-cluster", "create", "--server", at);
             awaitThreeDaemons();
             assertThat(interruptedOutput(create)).contains("labctl down` removes what was created so far");

@@ -36,7 +36,7 @@ class KubernetesIT {
 
     @BeforeEach
     void create() throws IOException {
-        lab = new CommandLineLab(folder, "127.46.1");
+        lab = new CommandLineLab(folder);
         lab.export("PATH", programs + ":" + System.getenv("PATH"));
     }
 
@@ -107,7 +107,7 @@ class KubernetesIT {
         lab.succeed("kube up --timeout 140");
 
         assertThat(lab.script("kubectl get secrets --no-headers")).hasLineCount(200);
-        for (var client : List.of("etcdctl --endpoints 127.46.1.2:2379", "labctl ctl")) {
+        for (var client : List.of("etcdctl --endpoints " + lab.address(1) + ":2379", "labctl ctl")) {
             var size = lab.script(client + " --command-timeout 60s get --prefix /registry/secrets/ | wc -c");
             assertThat(Long.parseLong(size.strip())).isGreaterThan(200_000_000);
         }
@@ -125,7 +125,8 @@ class KubernetesIT {
         lab.succeed("up");
         await("labctl status | grep 'kube-apiserver: ready'");
 
-        lab.script("labctl ctl --endpoints 127.46.1.2:2379 snapshot save backup.db; kubectl create configmap lost");
+        lab.script("labctl ctl --endpoints " + lab.address(1)
+                + ":2379 snapshot save backup.db; kubectl create configmap lost");
         lab.script("""
                 labctl stop
                 for conf in .lab/turtle?/turtled.conf; do
@@ -169,7 +170,7 @@ class KubernetesIT {
     /** Its checks of the host would fail here, so all errors are made warnings. */
     @Test
     void kubeadmAcceptsTheLabAsExternalEtcd() throws Exception {
-        configureKubeadm("1.34", "{external: {endpoints: ['http://127.46.1.2:2379']}}");
+        configureKubeadm("1.34", "{external: {endpoints: ['" + lab.clientUrl(1) + "']}}");
         var preflight = "KUBEADM_INIT_DRYRUN_DIR=$PWD kubeadm init phase preflight -v1 --dry-run --config kubeadm.yaml"
                 + " --ignore-preflight-errors all";
         lab.succeed("up");
@@ -189,8 +190,8 @@ class KubernetesIT {
         var manifest = lab.script("echo \"certificatesDir: $PWD/pki\" >>kubeadm.yaml;"
                         + " for it in ca server peer; do kubeadm init phase certs etcd-$it --config kubeadm.yaml; done;"
                         + " kubeadm init phase etcd local --dry-run --config kubeadm.yaml")
-                .replace("192.0.2.1", "127.46.1.2")
-                .replace("127.0.0.1", "127.46.1.3");
+                .replace("192.0.2.1", lab.address(1))
+                .replace("127.0.0.1", lab.address(2));
         var flags = Pattern.compile("- (--\\S+)")
                 .matcher(manifest)
                 .results()
@@ -208,7 +209,7 @@ class KubernetesIT {
                 "exec " + BuiltPrograms.program("node/bin/turtled") + " " + String.join(" ", flags), "log");
         try {
             for (var path : probes) {
-                await("cat log; curl -sf 127.46.1.3:2381" + path);
+                await("cat log; curl -sf " + lab.address(2) + ":2381" + path);
             }
         } finally {
             node.destroyForcibly().waitFor();

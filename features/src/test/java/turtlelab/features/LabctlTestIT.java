@@ -1,10 +1,12 @@
 package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +32,7 @@ class LabctlTestIT {
     @BeforeEach
     void create() throws IOException {
         BuiltPrograms.program("features/bin/turtlelab-test");
-        lab = new CommandLineLab(folder, "127.47.1");
+        lab = new CommandLineLab(folder);
     }
 
     @AfterEach
@@ -143,7 +145,7 @@ class LabctlTestIT {
                                   Given a healthy lab of 1 turtle
                                   When I run 'echo "$LAB_DIR" >new; mv new dir; sleep 600'
                                 """));
-        lab.await(() -> Files.exists(folder.resolve("dir")));
+        eventually("the command runs", () -> Files.exists(folder.resolve("dir")));
         var processes = run.descendants().toList();
         var temporary = Path.of(Files.readString(folder.resolve("dir")).strip());
         assertThat(temporary).isDirectory();
@@ -156,9 +158,14 @@ class LabctlTestIT {
             run.children()
                     .filter(it -> it.info().commandLine().orElse("").contains("java"))
                     .forEach(ProcessHandle::destroyForcibly);
-            lab.await(() -> !Files.exists(temporary));
+            eventually("the lab is deleted", () -> !Files.exists(temporary));
         }
-        lab.await(() -> processes.stream().allMatch(it -> it.info().command().isEmpty()));
+        eventually(
+                "all processes have ended",
+                () -> processes.stream()
+                        .flatMap(it -> it.info().command().stream())
+                        .toList(),
+                List::isEmpty);
     }
 
     @Test

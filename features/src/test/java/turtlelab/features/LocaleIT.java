@@ -22,7 +22,7 @@ class LocaleIT {
 
     @Test
     void keysAndPathsKeepTheirBytes() throws Exception {
-        try (var lab = new CommandLineLab(folder, "127.0.94")) {
+        try (var lab = new CommandLineLab(folder)) {
             var output = lab.script(WORDS + """
 export TURTLED_JIT=c1
 mkdir $tokyo && cp lab.yaml $tokyo && cd $tokyo

@@ -2,6 +2,7 @@ package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.URI;
@@ -13,16 +14,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -41,7 +41,8 @@ import turtlelab.labctl.render.ProgressReporter;
 class NodeFaultsIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
-    private static final NodeSpec NODE = new NodeSpec("turtle1", "127.0.89.2", "10.0.89.2");
+    private static final NodeSpec NODE =
+            new NodeSpec("turtle1", TestNetwork.allocate().address(2), "10.0.89.2");
 
     /** A path longer than a Unix socket address allows. */
     private static final String DEEP = "deep".repeat(25);
@@ -71,14 +72,14 @@ class NodeFaultsIT {
         inject("clock-offset all -10m");
         assertThat(minutesAhead()).isEqualTo(-10);
         inject("restart all");
-        await(() -> minutesAhead() == -10);
+        eventually("the clock is ten minutes behind", this::minutesAhead, it -> it == -10);
         inject("clock-jump all +1h --every 500ms");
-        await(() -> minutesAhead() == 50);
-        await(() -> minutesAhead() == -10);
+        eventually("the clock jumps by an hour", this::minutesAhead, it -> it == 50);
+        eventually("the clock is ten minutes behind", this::minutesAhead, it -> it == -10);
         faultInjector.healOwn();
         assertThat(minutesAhead()).isZero();
         inject("clock-drift all +900%");
-        await(() -> minutesAhead() > 0);
+        eventually("the clock is ahead", this::minutesAhead, it -> it > 0);
     }
 
     @Test
@@ -87,20 +88,24 @@ class NodeFaultsIT {
         long before = lab.time().nanos();
         assertThat(write()).isPresent();
         assertThat(lab.time().since(before)).isGreaterThan(Duration.ofMillis(1100));
-        await(() -> log().contains("slow fdatasync"));
+        eventually("the slow sync is logged", this::log, it -> it.contains("slow fdatasync"));
         faultInjector.healOwn();
 
         inject("disk-error all --for 5s");
         assertThat(write()).isEmpty();
-        await(() -> log().contains("the disk is failing"));
-        await(() -> faultInjector.active().isEmpty() && write().isPresent());
+        eventually("the failure is logged", this::log, it -> it.contains("the disk is failing"));
+        eventually("the fault expires", faultInjector::active, List::isEmpty);
+        eventually("a write succeeds", this::write, Optional::isPresent);
     }
 
     @Test
     void aThrottledNodeAlternatelyPausesAndRuns() throws Exception {
         inject("starve all 70%");
         for (boolean paused : List.of(true, false, true)) {
-            await(() -> lab.process(NODE).orElseThrow().paused() == paused);
+            eventually(
+                    paused ? "it is paused" : "it runs",
+                    () -> lab.process(NODE).orElseThrow(),
+                    it -> it.paused() == paused);
         }
         faultInjector.healOwn();
         assertThat(lab.process(NODE).orElseThrow().paused()).isFalse();
@@ -119,12 +124,6 @@ class NodeFaultsIT {
 
     private void inject(String fault) throws InterruptedException {
         faultInjector.add(FaultSpec.parse(fault), true);
-    }
-
-    private void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, lab.time()).await(Duration.ofMillis(20), condition))
-                .as(this::log)
-                .isTrue();
     }
 
     private String log() {

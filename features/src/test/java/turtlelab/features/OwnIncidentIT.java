@@ -25,7 +25,7 @@ class OwnIncidentIT {
 
     @BeforeEach
     void prepare() throws Exception {
-        lab = new CommandLineLab(folder, "127.0.96");
+        lab = new CommandLineLab(folder);
     }
 
     @AfterEach

@@ -15,6 +15,7 @@ import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
@@ -22,7 +23,6 @@ import turtlelab.labctl.lab.ProgramLocator;
 /** Tests that the output of {@code labctl config --format} starts the node, on both engines. */
 class PrintedConfigIT {
 
-    private static final int NET = 151;
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final Map<String, String> STARTS = Map.of(
             "yaml", "exec \"$0\" --config-file \"$1\"",
@@ -45,8 +45,7 @@ class PrintedConfigIT {
     }
 
     private void startFromEachFormat(Engine engine) throws Exception {
-        int net = engine == Engine.ETCD ? NET : NET + 1;
-        var host = "127.2.%d.2".formatted(net);
+        var host = TestNetwork.allocate().address(2);
         Files.writeString(folder.resolve("lab.yaml"), """
                 settings: { grpc-keepalive-timeout: 9s, max-txn-ops: 1, log-outputs: stderr }
                 nodes: [{ name: turtle1, local: %s, vm: 10.0.0.2 }]

@@ -24,7 +24,7 @@ import turtlelab.features.fixture.CommandLineLab;
  */
 @StartsCluster
 class RunbookIT {
-    private static final String NETWORK = "127.0.95";
+
     private static final List<String> RUNBOOKS = List.of("maintenance", "recovery", "reconfiguration");
 
     @TempDir
@@ -63,12 +63,12 @@ class RunbookIT {
     }
 
     private void follow(String runbook, String engine, Path clients, Path restorers) throws Exception {
-        try (var lab = new CommandLineLab(folder, NETWORK)) {
+        try (var lab = new CommandLineLab(folder)) {
             Map.of(
                             "ENGINE",
                             engine,
                             "NET",
-                            NETWORK,
+                            lab.network().prefix(),
                             "CLIENTS",
                             clients,
                             "RESTORERS",

@@ -1,12 +1,14 @@
 package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -30,8 +32,7 @@ import turtlelab.features.fixture.CommandLineLab;
 /** Tests what clients and monitoring see of one lab under network and disk faults. */
 @StartsCluster
 class SlowLinksAndDisksIT {
-    private static final String NETWORK = "127.0.97";
-    private static final List<String> MEMBERS = List.of(url(1), url(2), url(3));
+
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
     private static final int LEASES = 1_000;
 
@@ -39,7 +40,7 @@ class SlowLinksAndDisksIT {
 
     @BeforeAll
     static void up(@TempDir Path folder) throws Exception {
-        lab = new CommandLineLab(folder, NETWORK);
+        lab = new CommandLineLab(folder);
         lab.succeed("up");
     }
 
@@ -61,8 +62,7 @@ class SlowLinksAndDisksIT {
         for (int i = 0; i < metrics.size(); i++) {
             var metric = metrics.get(i);
             double expected = before.get(i) + 2;
-            lab.await(() -> post(url(1), "/kv/put", "{\"key\":\"aw==\"}").contains("header")
-                    && countSlow(metric, "0.256") >= expected);
+            putUntilSlow("{\"key\":\"aw==\"}", metric, "0.256", expected);
         }
     }
 
@@ -84,10 +84,22 @@ class SlowLinksAndDisksIT {
         var put = "{\"key\":\"aw==\",\"value\":\"%s\"}".formatted("dnZ2".repeat(1_000));
         double before = countSlow(metric, "0.2048");
         lab.succeed("fault add " + fault);
-        lab.await(() -> {
-            var _ = post(url(1), "/kv/put", put);
-            return countSlow(metric, "0.2048") >= before + 2;
-        });
+        putUntilSlow(put, metric, "0.2048", before + 2);
+    }
+
+    private static void putUntilSlow(String put, String metric, String bound, double expected) {
+        Callable<Double> countAfterPut = () -> {
+            var _ = post(lab.clientUrl(1), "/kv/put", put);
+            return countSlow(metric, bound);
+        };
+        eventually(
+                "%s has %s observations above %s".formatted(metric, expected, bound),
+                countAfterPut,
+                it -> it >= expected);
+    }
+
+    private static void awaitAtLeast(String metric, double expected) {
+        eventually(metric + " reaches " + expected, () -> sum(metric, ""), it -> it >= expected);
     }
 
     @Tag("extended")
@@ -103,10 +115,10 @@ class SlowLinksAndDisksIT {
             })
     void everyBrokenLinkShowsInDisconnects(String fault) throws Exception {
         var disconnects = "etcd_network_disconnected_peers_total";
-        lab.await(() -> sum("etcd_network_active_peers", "") == 2);
+        awaitAtLeast("etcd_network_active_peers", 2);
         double before = sum(disconnects, "");
         lab.succeed("fault add " + fault);
-        lab.await(() -> sum(disconnects, "") > before);
+        awaitAtLeast(disconnects, before + 1);
     }
 
     @Test
@@ -116,7 +128,8 @@ class SlowLinksAndDisksIT {
         double disconnectsBefore = sum(disconnects, "");
         double failuresBefore = sum(failures, "");
         lab.succeed("fault add isolate turtle1");
-        lab.await(() -> sum(disconnects, "") >= disconnectsBefore + 2 && sum(failures, "") > failuresBefore);
+        awaitAtLeast(disconnects, disconnectsBefore + 2);
+        awaitAtLeast(failures, failuresBefore + 1);
         assertThat(sum("etcd_network_active_peers", "")).isZero();
     }
 
@@ -125,7 +138,7 @@ class SlowLinksAndDisksIT {
     void aThousandLeasesOnOneStreamAreRenewedInTimeAtEveryMember() throws Exception {
         var ids = grant(1, 120);
         lab.succeed("fault add delay all 200ms");
-        InParallel.forEach(MEMBERS, member -> renew(member, ids, 120));
+        InParallel.forEach(members(), member -> renew(member, ids, 120));
     }
 
     /** Each member has leases of its own, so none is kept alive through another. */
@@ -134,8 +147,8 @@ class SlowLinksAndDisksIT {
     void aThousandLeasesOnOneStreamOutliveTheirTtlAtEveryMember() throws Exception {
         lab.succeed("fault add delay all 200ms");
         var ttl = TestTimeouts.ofSeconds(30);
-        for (var member : MEMBERS) {
-            var ids = grant((MEMBERS.indexOf(member) + 1) * LEASES + 1, ttl.toSeconds());
+        for (var member : members()) {
+            var ids = grant((members().indexOf(member) + 1) * LEASES + 1, ttl.toSeconds());
             var expiry = Deadline.in(ttl, Clock.SYSTEM);
             while (!expiry.isOver()) {
                 renew(member, ids, ttl.toSeconds());
@@ -145,13 +158,16 @@ class SlowLinksAndDisksIT {
     }
 
     private static List<String> grant(int firstId, long ttl) throws InterruptedException {
-        lab.await(() -> post(url(1), "/kv/range", "{\"key\":\"aw==\"}").contains("header"));
+        eventually(
+                "turtle1 serves reads",
+                () -> post(lab.clientUrl(1), "/kv/range", "{\"key\":\"aw==\"}"),
+                it -> it.contains("header"));
         var ids = IntStream.range(firstId, firstId + LEASES)
                 .mapToObj(String::valueOf)
                 .toList();
         InParallel.forEach(ids.stream().gather(Gatherers.windowFixed(10)).toList(), some -> {
             for (var id : some) {
-                assertThat(post(url(1), "/lease/grant", "{\"ID\":%s,\"TTL\":%d}".formatted(id, ttl)))
+                assertThat(post(lab.clientUrl(1), "/lease/grant", "{\"ID\":%s,\"TTL\":%d}".formatted(id, ttl)))
                         .contains("\"TTL\":\"" + ttl);
             }
         });
@@ -188,7 +204,7 @@ class SlowLinksAndDisksIT {
     }
 
     private static String metrics() {
-        return send(SimpleHttp.Request.get(url(1) + "/metrics"));
+        return send(SimpleHttp.Request.get(lab.clientUrl(1) + "/metrics"));
     }
 
     private static String post(String member, String path, String json) {
@@ -203,7 +219,7 @@ class SlowLinksAndDisksIT {
         }
     }
 
-    private static String url(int turtle) {
-        return "http://%s.%d:2379".formatted(NETWORK, turtle + 1);
+    private static List<String> members() {
+        return List.of(lab.clientUrl(1), lab.clientUrl(2), lab.clientUrl(3));
     }
 }

@@ -1,6 +1,7 @@
 package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -36,6 +37,7 @@ import turtlelab.classroom.journal.EventJournal;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
@@ -81,8 +83,9 @@ class SlowMotionIT {
 
     @BeforeAll
     void createLab(@TempDir Path folder) throws InterruptedException {
+        var network = TestNetwork.allocate();
         var nodes = IntStream.of(1, 2, 3)
-                .mapToObj(i -> new NodeSpec("turtle" + i, "127.0.125.1" + i, "10.0.125.1" + i))
+                .mapToObj(i -> new NodeSpec("turtle" + i, network.address(i), "10.0.125.1" + i))
                 .toList();
         var plan = new Lab("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", nodes);
         lab = LiveLab.on(plan.withSettings(SETTINGS), new LabFolder(folder.resolve(".lab")));
@@ -116,10 +119,13 @@ class SlowMotionIT {
     void aWriteIsCommittedByTheFirstDeliveredAcknowledgement() throws Exception {
         watch(sources());
         var leader = leader();
-        await(() -> seen(LabEvent.Message.class).anyMatch(it -> it.kind().equals("heartbeat")));
+        awaitEvent(
+                "a heartbeat is seen", LabEvent.Message.class, it -> it.kind().equals("heartbeat"));
         time.set(ClockSpeed.HAND);
         var write = put(leader, "greeting");
-        await(() -> entry(leader.name(), "greeting").isPresent());
+        eventually(
+                "the leader has the entry",
+                () -> entry(leader.name(), "greeting").isPresent());
         long index = entry(leader.name(), "greeting").orElseThrow().index();
 
         var append = stepUntilHeld("append", index);
@@ -128,7 +134,9 @@ class SlowMotionIT {
                 .containsEntry("prevLogIndex", index - append.entries())
                 .containsKeys("prevLogTerm", "leaderCommit");
         time.deliverHeld(Optional.of(append.number()));
-        await(() -> entry(append.link().to(), "greeting").isPresent());
+        eventually(
+                "the follower has the entry",
+                () -> entry(append.link().to(), "greeting").isPresent());
         var accepted = stepUntilHeld("append-accepted", index);
         assertThat(write).isNotDone();
         assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
@@ -141,7 +149,7 @@ class SlowMotionIT {
         assertThat(seen(LabEvent.Message.class).filter(it -> it.number() == append.number()))
                 .extracting(LabEvent.Message::fate)
                 .containsExactly(LabEvent.Delivery.HELD, LabEvent.Delivery.PASSED);
-        await(() -> seen(LabEvent.Clock.class).anyMatch(it -> it.rate() == 0));
+        awaitEvent("the clock stands", LabEvent.Clock.class, it -> it.rate() == 0);
         assertThat(seen(LabEvent.Clock.class)).extracting(LabEvent.Clock::rate).containsExactly(1.0, 0.0);
     }
 
@@ -180,16 +188,18 @@ class SlowMotionIT {
         assertThat(kinds).containsSubsequence("pre-vote", "pre-vote-granted", "vote", "vote-granted");
         assertThat(term()).isGreaterThan(term);
         var heir = leader().name();
-        await(() -> roles(heir).contains(LabEvent.RaftRole.LEADER));
+        eventually(heir + " leads", () -> roles(heir), it -> it.contains(LabEvent.RaftRole.LEADER));
         assertThat(roles(heir)).containsSubsequence(LabEvent.RaftRole.ASKING, LabEvent.RaftRole.CANDIDATE);
 
         seen.clear();
         faultInjector.healOwn();
-        await(() -> roles(old.name()).contains(LabEvent.RaftRole.FOLLOWER));
-        await(() -> seen(LabEvent.Patience.class)
+        eventually("the old leader follows", () -> roles(old.name()), it -> it.contains(LabEvent.RaftRole.FOLLOWER));
+        eventually(
+                "its timer was reported four times",
+                () -> seen(LabEvent.Patience.class)
                         .filter(it -> it.name().equals(old.name()))
-                        .count()
-                > 3);
+                        .count(),
+                it -> it > 3);
         assertThat(seen(LabEvent.Patience.class)
                         .filter(it -> it.name().equals(old.name()))
                         .distinct())
@@ -209,7 +219,7 @@ class SlowMotionIT {
         var loads =
                 lab.lab().nodes().stream().map(it -> load(it, done, responses)).toList();
         try (var gate = new RelayControlClient(lab.faultDaemon())) {
-            await(() -> !responses.isEmpty());
+            eventually("a write has a response", () -> !responses.isEmpty());
             for (int change = 0, at = 0; change < changes; change++) {
                 at = (at + random.nextInt(1, paces.size())) % paces.size();
                 gate.set(paces.get(at), Duration.ofMillis(100));
@@ -327,10 +337,8 @@ class SlowMotionIT {
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
     }
 
-    private void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, condition))
-                .as("in time")
-                .isTrue();
+    private <T> void awaitEvent(String what, Class<T> type, Predicate<T> expected) {
+        eventually(what, () -> seen(type).toList(), it -> it.stream().anyMatch(expected));
     }
 
     private List<LabEventSource> sources() {

@@ -24,7 +24,6 @@ import turtlelab.features.fixture.CommandLineLab;
 @StartsCluster
 class SplitClusterIT {
 
-    private static final String NETWORK = "127.0.98";
     private static final String RESTORE =
             "rm -r .lab/turtle%1$d/data; labctl etcdutl snapshot restore s.db --data-dir .lab/turtle%1$d/data";
 
@@ -52,7 +51,7 @@ class SplitClusterIT {
 
     @BeforeEach
     void up() throws Exception {
-        lab = new CommandLineLab(folder, NETWORK);
+        lab = new CommandLineLab(folder);
         lab.export("TURTLED_JIT", "c1");
     }
 
@@ -104,10 +103,10 @@ class SplitClusterIT {
 
     private void split(Mistake mistake, List<Integer> nodes) throws Exception {
         lab.script("labctl up; labctl ctl put kept yes");
-        lab.succeed("ctl --endpoints %s.2:2379 snapshot save s.db".formatted(NETWORK));
+        lab.succeed("ctl --endpoints %s snapshot save s.db".formatted(lab.clientUrl(1)));
         lab.succeed("stop");
         for (int node : nodes) {
-            lab.script(mistake.script.formatted(node, "http://%s.%d:2380".formatted(NETWORK, node + 1)));
+            lab.script(mistake.script.formatted(node, "http://%s:2380".formatted(lab.address(node))));
         }
         var start = lab.run("start --timeout " + (nodes.size() == 2 ? 20 : TestTimeouts.seconds(60)));
         assertThat(start.exitCode()).as(start.output()).isEqualTo(5);

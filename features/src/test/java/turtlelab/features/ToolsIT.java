@@ -42,7 +42,7 @@ class ToolsIT {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::send);
         server.start();
-        lab = new CommandLineLab(folder, "127.0.93");
+        lab = new CommandLineLab(folder);
         lab.export("XDG_CACHE_HOME", folder.resolve("cache").toString());
         lab.export("TURTLE_JAVA_HOME", System.getProperty("java.home"));
         lab.export(

@@ -2,6 +2,7 @@ package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -109,14 +110,14 @@ class TurtleClusterIT {
 
     @Test
     void anotherJvmGetsOtherAddressesAndLeavesNothingWhenKilled(@TempDir Path folder) throws Exception {
-        var lab = new CommandLineLab(folder, "127.47.2");
+        var lab = new CommandLineLab(folder);
         lab.export("CLASSPATH", System.getProperty("java.class.path"));
         var script = "exec %s/bin/java -XX:TieredStopAtLevel=1 -Dturtlelab.labctl=labctl -Djava.io.tmpdir=. '%s'";
         var other =
                 lab.startScript(script.formatted(System.getProperty("java.home"), OtherJvm.class.getName()), "output");
         Path temporary;
         try {
-            lab.await(() -> lab.output().endsWith("}\n"));
+            lab.awaitOutput("}\n");
             var variables = Json.read(lab.output());
             temporary = Path.of(variables.path("LAB_DIR").asText());
             assertThat(temporary).isDirectory();
@@ -125,7 +126,7 @@ class TurtleClusterIT {
             other.destroyForcibly();
         }
 
-        lab.await(() -> !Files.exists(temporary));
+        eventually("its lab is deleted", () -> !Files.exists(temporary));
     }
 
     /** Starts a cluster as JUnit would, and waits to be killed. */

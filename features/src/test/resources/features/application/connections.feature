@@ -16,7 +16,7 @@ Feature: Faults on one process's connections
     And Ada puts "k" = "three"
     Then the process app prints "three" within 20 seconds
     When the process app is reconnected
-    And the process app is delayed by 3 seconds
+    And the process app is delayed by 5 seconds
     And Ada puts "k" = "four"
     Then the process app has not printed "four"
     And the process app prints "four" within 20 seconds

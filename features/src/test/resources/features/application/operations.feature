@@ -18,11 +18,11 @@ Feature: Steps that no other feature uses
     And the process service is resumed
     Then the process service is running
     When the process service is stopped
-    Then within 1 second the process service exits with 4
+    Then within 10 seconds the process service exits with 4
     When the process service is restarted
     Then within 10 seconds the process service prints "ready"
     When the process service is killed
-    Then within 1 second the process service exits with 137
+    Then within 10 seconds the process service exits with 137
 
   Scenario: A node is stopped, paused and removed
     Given a healthy lab

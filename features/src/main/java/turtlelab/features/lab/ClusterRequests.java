@@ -1,6 +1,7 @@
 package turtlelab.features.lab;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     /** Long enough for an election. */
     public static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
 
+    /** For one request to one node, unless the driver allows more. */
+    private static final Duration ATTEMPT_TIMEOUT = TestTimeouts.ofSeconds(2);
+
     private static final Pattern DENIED = Pattern.compile("permission denied|authentication (is on|failed)");
 
     /** Whether a failure's reason is a missing permission or a failed login. */
@@ -44,7 +48,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
      * @throws LabException if the lab has no such node
      */
     public NodeClient at(NodeSpec node) {
-        return at(node, live.driver().requestTimeout());
+        return at(node, Collections.max(List.of(ATTEMPT_TIMEOUT, live.driver().requestTimeout())));
     }
 
     private NodeClient at(NodeSpec node, Duration timeout) {

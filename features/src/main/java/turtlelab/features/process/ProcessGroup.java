@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -27,7 +28,7 @@ import turtlelab.labctl.lab.Signal;
  * command exits, when the group is closed, or when this JVM ends.
  */
 public final class ProcessGroup implements AutoCloseable {
-    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SIGNAL_TIMEOUT = TestTimeouts.ofSeconds(10);
 
     private final Process leader;
     private final ExitWatchdog watchdog;
@@ -83,7 +84,7 @@ public final class ProcessGroup implements AutoCloseable {
     private int finish(Thread reader) {
         send(Signal.KILL);
         watchdog.close();
-        Waits.run(() -> reader.join(Duration.ofSeconds(1))); // a daemon may keep the pipe open
+        Waits.run(() -> reader.join(TestTimeouts.ofSeconds(1))); // a daemon may keep the pipe open
         return leader.exitValue();
     }
 

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.fixture.FixedAddressLock;
 
 /** A fixture of one lab, its view and a browser, reused by scenarios that need the same lab. */
 final class BrowserFixture {
     private static @Nullable BrowserFixture present;
 
+    private final FixedAddressLock seatAddresses = FixedAddressLock.acquire();
     private final ViewedLab lab = new ViewedLab();
     private final int turtles;
     private @Nullable Chromium chromium;
@@ -43,7 +45,9 @@ final class BrowserFixture {
             try (var _ = ending.chromium) {
                 ending.lab.stopServers();
             } finally {
-                ending.lab.run("down");
+                try (var _ = ending.seatAddresses) {
+                    ending.lab.run("down");
+                }
             }
         }
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.FixedAddressLock;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -41,6 +42,7 @@ public final class HostedClassSteps {
     public void hosts() throws IOException, InterruptedException {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "skipped: namespaces need root");
         BrowserFixture.clear();
+        cleanups.push(FixedAddressLock.acquire());
         var folder = Files.createTempDirectory("class");
         cleanups.push(() -> FileTree.remove(folder));
         ip("netns add " + NAMESPACE);

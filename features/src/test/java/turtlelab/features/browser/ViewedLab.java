@@ -1,6 +1,7 @@
 package turtlelab.features.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.FileHandler;
-import org.openqa.selenium.support.ui.FluentWait;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.ProgramLocator;
@@ -73,11 +73,7 @@ final class ViewedLab {
     private URI serve(String... args) throws IOException {
         var outputFile = folder.resolve(args[0]);
         servers.add(start(outputFile, args));
-        new FluentWait<>(outputFile)
-                .withTimeout(TIMEOUT)
-                .pollingEvery(Duration.ofMillis(100))
-                .withMessage(() -> "labctl " + args[0] + " says: " + read(outputFile))
-                .until(file -> ADDRESS.matcher(read(file)).find());
+        eventually("labctl " + args[0] + " prints its address", () -> read(outputFile), ADDRESS.asPredicate());
         return URI.create(ADDRESS.matcher(read(outputFile))
                 .results()
                 .findFirst()

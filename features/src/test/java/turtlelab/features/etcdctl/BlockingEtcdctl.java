@@ -1,6 +1,7 @@
 package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.RealComponents;
@@ -27,7 +26,6 @@ final class BlockingEtcdctl implements AutoCloseable {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final Stopper stopper;
@@ -74,7 +72,7 @@ final class BlockingEtcdctl implements AutoCloseable {
     }
 
     private static List<String> args(String url, String... args) {
-        var all = new ArrayList<>(List.of("--endpoints", url));
+        var all = new ArrayList<>(List.of("--endpoints", url, "--dial-timeout", TIMEOUT.toSeconds() + "s"));
         all.addAll(List.of(args));
         return all;
     }
@@ -90,12 +88,9 @@ final class BlockingEtcdctl implements AutoCloseable {
     }
 
     /** Waits for this many output lines and returns them with lease IDs masked. */
-    List<String> awaitLines(int count) throws InterruptedException {
-        var deadline = Deadline.in(TIMEOUT, Clock.SYSTEM);
-        if (!deadline.await(POLL_INTERVAL, () -> lines.size() >= count)) {
-            throw new AssertionError("said no more than " + lines);
-        }
-        return List.copyOf(lines);
+    List<String> awaitLines(int count) {
+        return eventually(
+                "etcdctl has printed " + count + " lines", () -> List.copyOf(lines), it -> it.size() >= count);
     }
 
     /** Stops the command as a signal would. */

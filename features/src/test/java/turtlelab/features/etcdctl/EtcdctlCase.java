@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.common.fixture.SingleMember;
 import turtlelab.etcdctl.EtcdctlResult;
 
 /**
@@ -27,6 +28,7 @@ import turtlelab.etcdctl.EtcdctlResult;
 record EtcdctlCase(String compared, String api, Map<String, String> variables, List<String> args, String input) {
 
     private static final Pattern LINE = Pattern.compile("([=h1]) ([23]) (.*)");
+    private static final Pattern V2_TTL = Pattern.compile("(?<=^TTL: |\"TIME\",\"ttl\":)\\d+");
 
     /** Long timeouts, so that a busy host does not change the output. */
     private static final List<String> V2_TIMEOUT = List.of("--timeout", "20s", "--total-timeout", "60s");
@@ -118,21 +120,28 @@ record EtcdctlCase(String compared, String api, Map<String, String> variables, L
         return text.lines()
                 .filter(it -> !it.startsWith("{\"level\":\"warn\"") && !it.startsWith("stty: "))
                 .map(EtcdctlCase::maskedLine)
+                .map(EtcdctlCase::withGrantedTtl)
                 .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** The cases set multiples of ten seconds, of which a slow host has used up a few when they are printed. */
+    private static String withGrantedTtl(String line) {
+        return V2_TTL.matcher(line)
+                .replaceAll(it -> String.valueOf(Math.ceilDiv(Integer.parseInt(it.group()), 10) * 10));
     }
 
     private static String maskedLine(String line) {
         var table = line.replaceAll("(?<=true \\|) +[\\d.]+[µm]?s", " TIME");
         table = line.matches("[|+].*") ? table.replaceAll("-+", "-") : table;
         return table.replaceAll("(?<=[|]) +| +(?=[|])", " ")
-                .replaceAll("127\\.9\\.1\\.[1-8]:\\d+", "HOST")
+                .replaceAll("(" + Pattern.quote(SingleMember.HOST) + "|127\\.9\\.1\\.[1-8]):\\d+", "HOST")
                 // turtled reports a later version, with more fields, than Debian's etcd.
                 .replaceAll("(?<!etcdctl version: )3\\.5\\.30", "3.4.23")
                 .replaceAll(",\"storageVersion\":.*?\"downgradeInfo\":\\{}", "")
                 .replaceAll("(?<=:)\\d{13,20}\\b", "ID")
                 .replaceAll(" {0,3}\\b[0-9a-f]{13,16}\\b", " ID")
                 .replaceAll("^ ID", "ID")
-                .replaceAll("(l=http://127.9.1.9:2380),(one=http://HOST)", "$2,$1")
+                .replaceAll("(l=http://[\\d.]+:2380),(one=http://HOST)", "$2,$1")
                 .replaceAll("(\"dbSize\\w*\":|\"DBSize\" : )\\d+|\\d+ kB", "$1SIZE")
                 .replaceAll("\\b\\d{16,20}\\b", "ID")
                 .replaceAll("remaining\\(\\d+s\\)|(?<=\"(TTL|ttl)\"( :|:) ?)29\\d", "LEFT")

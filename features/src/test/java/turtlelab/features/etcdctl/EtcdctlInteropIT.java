@@ -1,6 +1,7 @@
 package turtlelab.features.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import turtlelab.etcdctl.EtcdctlResult;
  * hands over to the other, with the same output. They also mirror the same keys.
  */
 class EtcdctlInteropIT {
-
-    private static final int TRIES = 1000;
 
     @TempDir
     Path folder;
@@ -108,20 +107,14 @@ class EtcdctlInteropIT {
     }
 
     private static void awaitQueue(String url, String prefix, int length) {
-        long keys = 0;
-        for (int i = 0; i < TRIES && keys < length; i++) {
-            var found = ctl(url, "get", prefix, "--prefix", "--keys-only");
-            keys = found.lines().filter(it -> !it.isEmpty()).count();
-        }
-        assertThat(keys).isEqualTo(length);
+        eventually(
+                length + " keys are below " + prefix,
+                () -> ctl(url, "get", prefix, "--prefix", "--keys-only"),
+                keys -> keys.lines().filter(it -> !it.isEmpty()).count() == length);
     }
 
     private static void awaitHeld(String url, String prefix, String expected) {
-        var held = "";
-        for (int i = 0; i < TRIES && !held.equals(expected); i++) {
-            held = ctl(url, "get", prefix, "--prefix");
-        }
-        assertThat(held).isEqualTo(expected);
+        eventually(prefix + " holds " + expected, () -> ctl(url, "get", prefix, "--prefix"), expected::equals);
     }
 
     private static String ctl(String url, String... args) {

@@ -2,6 +2,7 @@ package turtlelab.features.hosting;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.URI;
@@ -26,7 +27,7 @@ public final class ClassHost implements AutoCloseable {
     public ClassHost(Path folder, String command) throws IOException, InterruptedException {
         this.folder = folder;
         this.command = command;
-        lab = new CommandLineLab(folder, "127.2.82");
+        lab = new CommandLineLab(folder);
         var timeout = TestTimeouts.ofSeconds(20).toSeconds() + "s";
         lab.export("ETCDCTL_DIAL_TIMEOUT", timeout);
         lab.export("ETCDCTL_COMMAND_TIMEOUT", timeout);
@@ -35,7 +36,10 @@ public final class ClassHost implements AutoCloseable {
 
     private Process start() throws IOException, InterruptedException {
         var started = lab.startScript("exec " + command, "served");
-        lab.await(() -> !started.isAlive() || LINK.matcher(output()).find());
+        eventually(
+                "the server prints its links",
+                this::output,
+                it -> !started.isAlive() || LINK.matcher(it).find());
         assertThat(started.isAlive()).as(this::output).isTrue();
         return started;
     }
@@ -64,6 +68,11 @@ public final class ClassHost implements AutoCloseable {
         return ProcessHandle.allProcesses()
                 .filter(it -> it.pid() == server.pid() || namesSeats(it))
                 .toList();
+    }
+
+    /** Waits until only the server is left. */
+    void awaitNoLab() {
+        eventually("all labs have ended", this::listProcesses, it -> it.size() == 1);
     }
 
     private boolean namesSeats(ProcessHandle process) {

@@ -23,11 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
+import turtlelab.common.fixture.UsesFixedAddresses;
 
 /** Twenty seats finish the first lesson. It prints their memory, idle CPU and command latency. */
 @StartsCluster
 @EnabledOnOs(OS.LINUX)
 @Tag(LongTags.LOAD)
+@UsesFixedAddresses
 class FullClassIT {
     private static final int SEATS = Integer.getInteger("class.seats", 20);
 
@@ -39,7 +42,8 @@ class FullClassIT {
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void everyParticipantFinishesTheFirstLesson() throws Exception {
         var client = HttpClient.newHttpClient();
-        try (var host = new ClassHost(folder, "labctl room serve --no-open --host-labs --listen 127.2.84.1");
+        var address = TestNetwork.allocate().address(1);
+        try (var host = new ClassHost(folder, "labctl room serve --no-open --host-labs --listen " + address);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<ClassParticipant>();
             var lessons = new ArrayList<Callable<ClassParticipant>>();

@@ -1,6 +1,7 @@
 package turtlelab.features.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.RandomAccessFile;
 import java.net.URI;
@@ -16,14 +17,18 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.features.fixture.CommandLineLab;
 
 /** Tests of a hosted class with real labs. */
 @StartsCluster
 @EnabledOnOs(OS.LINUX)
+@UsesFixedAddresses
 class HostedClassIT {
-    private static final String SERVE = "labctl room serve --no-open --host-labs --listen 127.2.82.1 ";
+    private static final String HOST = TestNetwork.allocate().address(1);
+    private static final String SERVE = "labctl room serve --no-open --host-labs --listen " + HOST + " ";
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -87,7 +92,7 @@ class HostedClassIT {
                 assertThat(bo.type("labctl lesson list")).contains("first-cluster");
                 file.setLength(5L << 30);
                 ada.read((text, _) -> text.contains("too much disk space"));
-                host.terminal().await(() -> host.listProcesses().size() == 1);
+                host.awaitNoLab();
             }
         }
     }
@@ -99,7 +104,7 @@ class HostedClassIT {
             var ada = join(client, host.link(), "Ada");
             assertThat(ada.type("labctl lesson start backup --step 2")).contains("Since your snapshot");
 
-            host.terminal().await(() -> host.listProcesses().size() == 1);
+            host.awaitNoLab();
             assertThat(ada.awaitEnd()).contains("is set up again", "Since your snapshot");
             assertThat(ada.type("etcdctl get invoices/1")).contains("paid");
 
@@ -107,7 +112,7 @@ class HostedClassIT {
             assertThat(ada.awaitEnd()).contains("Since your snapshot");
 
             host.terminal().succeed("room dismiss 1");
-            host.terminal().await(() -> Files.notExists(folder.resolve(".lab-room/seats/1")));
+            eventually("the seat is deleted", () -> Files.notExists(folder.resolve(".lab-room/seats/1")));
             assertThat(host.listProcesses()).hasSize(1);
         }
     }
@@ -116,8 +121,9 @@ class HostedClassIT {
     @Tag(LongTags.EXTENDED)
     void aFurtherHostReportsToTheRoomAndServesHttps() throws Exception {
         var own = Files.createDirectory(folder.resolve("further"));
-        var further = new CommandLineLab(own, "127.2.83");
-        further.script("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=class -addext subjectAltName=IP:127.2.83.1"
+        var further = new CommandLineLab(own);
+        var address = further.address(0);
+        further.script("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=class -addext subjectAltName=IP:" + address
                 + " -keyout key.pem -out cert.pem");
         try (var host = new ClassHost(folder, SERVE);
                 var secure = HttpClient.newBuilder()
@@ -127,10 +133,10 @@ class HostedClassIT {
                         .build()) {
             var code = host.link().getFragment().replace("code=", "");
             var server = further.start(
-                    "room host 127.2.82.1 --listen 127.2.83.1 --cert cert.pem --key key.pem --code " + code);
+                    "room host " + HOST + " --listen " + address + " --cert cert.pem --key key.pem --code " + code);
             try {
-                var link = "https://127.2.83.1:7381/#code=" + code;
-                further.await(() -> further.output().contains(link));
+                var link = "https://" + address + ":7381/#code=" + code;
+                further.awaitOutput(link);
                 assertThat(join(secure, URI.create(link), "Ada").type("labctl room help Why?"))
                         .contains("Your hand is up");
                 assertThat(host.terminal().succeed("room show")).contains("Ada", "Why?");

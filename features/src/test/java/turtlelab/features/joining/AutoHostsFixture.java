@@ -14,6 +14,7 @@ import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.auto.AutoClusterClient;
@@ -35,6 +36,7 @@ public final class AutoHostsFixture {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
 
     private final Map<String, ServerProcess> hosts = new TreeMap<>();
+    private TestNetwork network;
 
     private AutoHostsFixture() {}
 
@@ -51,6 +53,7 @@ public final class AutoHostsFixture {
         clear();
         var program = ProgramLocator.ofThisMachine(System.getenv()).daemon(Engine.TURTLED);
         AutoClusterDemo.prepare(program, _ -> {});
+        network = TestNetwork.allocate();
         FileTree.remove(FOLDER);
         Files.createDirectories(FOLDER);
         for (int number = 1; number <= count; number++) {
@@ -58,7 +61,7 @@ public final class AutoHostsFixture {
         }
     }
 
-    private static ServerProcess start(List<String> program, int number, int size) {
+    private ServerProcess start(List<String> program, int number, int size) {
         var command = new ArrayList<>(program);
         command.addAll(List.of("--hostname", "h" + number));
         command.addAll(List.of("--client-urls", client(number)));
@@ -71,11 +74,11 @@ public final class AutoHostsFixture {
         return ServerProcess.start(FOLDER.resolve("h" + number + ".log"), Map.of(), command);
     }
 
-    private static String address(int number) {
-        return "127.0.44." + number;
+    private String address(int number) {
+        return network.address(number);
     }
 
-    private static String client(int number) {
+    private String client(int number) {
         return "http://" + address(number) + ":2379";
     }
 

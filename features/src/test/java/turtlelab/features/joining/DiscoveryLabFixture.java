@@ -1,5 +1,7 @@
 package turtlelab.features.joining;
 
+import static turtlelab.common.fixture.Eventually.eventually;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.discovery.DiscoveryUrl;
 import turtlelab.common.discovery.V2DiscoveryRegistry;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.membership.join.JoinJournal;
 import turtlelab.common.membership.join.JoinRequest;
@@ -30,7 +33,6 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
 import turtlelab.labctl.lab.BootstrapConfig;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -44,9 +46,7 @@ import turtlelab.labctl.render.ProgressReporter;
  * as local processes, on addresses separate from other scenarios. Not thread-safe.
  */
 public final class DiscoveryLabFixture implements AutoCloseable {
-    /** Both engines may run at once. */
-    private static final String ADDRESS =
-            RunSettings.current().lab().engine() == Engine.TURTLED ? "127.0.92." : "127.0.93.";
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
 
@@ -55,9 +55,8 @@ public final class DiscoveryLabFixture implements AutoCloseable {
 
     private static final Duration HEALTHY_WITHIN = TestTimeouts.ofSeconds(60);
     private static final Duration PROMOTE_TIMEOUT = TestTimeouts.ofSeconds(40);
-    private static final Duration LISTED_WITHIN = TestTimeouts.ofSeconds(10);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration DOWN_WITHIN = Duration.ofSeconds(5);
+
+    private static final Duration DOWN_WITHIN = TestTimeouts.ofSeconds(5);
     private static final int CLIENT_PORT = 2379;
 
     private final DiscoveryServer service;
@@ -68,7 +67,7 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     public DiscoveryLabFixture(int size) throws IOException {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service = DiscoveryServer.open(
-                new InetSocketAddress(ADDRESS + 100, 0),
+                new InetSocketAddress(NETWORK.address(100), 0),
                 "",
                 new DiscoveryTokenStore(settings, Clock.SYSTEM),
                 DiscoveryServer.Faults.NONE,
@@ -102,7 +101,7 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     }
 
     private static NodeSpec node(int number) {
-        return new NodeSpec("turtle" + number, ADDRESS + number, "10.0.92." + number);
+        return new NodeSpec("turtle" + number, NETWORK.address(number), "10.0.92." + number);
     }
 
     /** Joins one more node with this strategy, and starts it if it is admitted. */
@@ -136,17 +135,11 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     }
 
     /**
-     * The number of started voting members, once it is as expected or the wait times out. An etcd
+     * The number of started voting members, once it is as expected. An etcd
      * 3.4 member reports only its local view.
      */
     public long voters(int expected) throws IOException, GatewayException, InterruptedException {
-        var begin = Clock.SYSTEM.nanos();
-        var voters = voters();
-        while (voters != expected && Clock.SYSTEM.since(begin).compareTo(LISTED_WITHIN) < 0) {
-            Clock.SYSTEM.pause(POLL_INTERVAL);
-            voters = voters();
-        }
-        return voters;
+        return eventually(expected + " members vote", this::voters, it -> it == expected);
     }
 
     private long voters() throws IOException, GatewayException {

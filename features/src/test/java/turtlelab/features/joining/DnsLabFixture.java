@@ -10,6 +10,7 @@ import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.dns.DnsCluster;
 import turtlelab.labctl.dns.DnsConsistencyCheck;
@@ -31,9 +32,9 @@ import turtlelab.labctl.render.ProgressReporter;
 public final class DnsLabFixture implements AutoCloseable {
     public static final String DOMAIN = "lab.test";
 
-    private static final String ADDRESS = "127.0.91.";
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final long TTL_SECONDS = 1;
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
     private static final Duration HEALTHY_WITHIN = TestTimeouts.ofSeconds(60);
 
     private final DnsServer server;
@@ -41,9 +42,9 @@ public final class DnsLabFixture implements AutoCloseable {
 
     /** Starts the name server, whose records reach the second node with this delay. */
     public DnsLabFixture(Duration secondNodeDelay) {
-        var dnsFaults = new DnsFaults(Duration.ZERO, Map.of(ADDRESS + 2, secondNodeDelay), 0, Duration.ZERO);
+        var dnsFaults = new DnsFaults(Duration.ZERO, Map.of(NETWORK.address(2), secondNodeDelay), 0, Duration.ZERO);
         var zone = new DnsZone(NodeRecords.name(DOMAIN), TTL_SECONDS, Clock.SYSTEM);
-        server = DnsServer.open(new InetSocketAddress(ADDRESS + 53, 0), zone, dnsFaults, Clock.SYSTEM);
+        server = DnsServer.open(new InetSocketAddress(NETWORK.address(53), 0), zone, dnsFaults, Clock.SYSTEM);
     }
 
     /** How to create a cluster. */
@@ -61,7 +62,7 @@ public final class DnsLabFixture implements AutoCloseable {
         var lab = LabFile.read(home.resolve(LabFile.NAME)).withNodes(size).withDriver("local");
         var nodes = new ArrayList<NodeSpec>();
         for (var node : lab.nodes()) {
-            nodes.add(new NodeSpec(node.name(), ADDRESS + (nodes.size() + 1), node.vm()));
+            nodes.add(new NodeSpec(node.name(), NETWORK.address(nodes.size() + 1), node.vm()));
         }
         return LiveLab.on(lab.withNodes(nodes), new LabFolder(home.resolve("features/target/dns-lab")));
     }

@@ -1,6 +1,7 @@
 package turtlelab.features.joining;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.cucumber.java.After;
 import io.cucumber.java.en.Given;
@@ -9,8 +10,6 @@ import io.cucumber.java.en.When;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.common.discovery.dns.SrvEndpoints;
@@ -88,17 +87,11 @@ public final class DnsSteps {
     }
 
     @Then("within {limit} labctl finds {string}")
-    public void labctlFinds(Duration limit, String what) throws InterruptedException {
-        boolean found = Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(200), () -> isFound(what));
-        assertThat(found).as("labctl finds %s", what).isTrue();
-    }
-
-    private boolean isFound(String what) {
-        try {
-            return fixture().findings().stream().anyMatch(it -> it.contains(what));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+    public void labctlFinds(Duration limit, String what) {
+        eventually(
+                "labctl finds " + what,
+                limit,
+                fixture()::findings,
+                found -> found.stream().anyMatch(it -> it.contains(what)));
     }
 }

@@ -68,7 +68,7 @@ class AssertionTableIT {
                         && (it == lines.size() || lines.get(it).isEmpty()))
                 .mapToObj(it -> TABLE + ":" + it)
                 .toList();
-        var lab = new CommandLineLab(folder, "127.47.3");
+        var lab = new CommandLineLab(folder);
 
         var run = lab.startScript("labctl test --no-html --json %s >results".formatted(TABLE), "output");
         try {
