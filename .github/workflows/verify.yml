@@ -15,13 +15,30 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install the linters
+        run: |
+          sudo apt-get update -q
+          sudo apt-get install -y -q --no-install-recommends shellcheck pyflakes3 mypy rubocop
+          go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+          echo "$HOME/go/bin" >>"$GITHUB_PATH"
+          .ci/page --install
+      - run: .ci/lint
+      - run: .ci/page
+
   linux:
     strategy:
       fail-fast: false
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 60
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@v6
         with:
@@ -32,8 +49,8 @@ jobs:
           java-version: 25
           cache: maven
       # A step's own timeout is a failure, after which the logs are still uploaded.
-      - run: ./mvnw -B -ntp verify
-        timeout-minutes: 50
+      - run: ./mvnw -B -ntp verify -Pall,checks
+        timeout-minutes: 65
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

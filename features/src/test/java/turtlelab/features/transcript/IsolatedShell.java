@@ -85,7 +85,7 @@ final class IsolatedShell implements AutoCloseable {
      * @param timeout for each command
      */
     static IsolatedShell strict(Path project, Map<String, String> environment, Duration timeout) throws IOException {
-        var words = new ArrayList<>(List.of(project.resolve(".ci/alone").toString()));
+        var words = new ArrayList<>(List.of(project.resolve(".ci/lib/isolate").toString()));
         words.addAll(SHELL);
         var builder = new ProcessBuilder(words).directory(project.toFile());
         builder.environment().clear();

@@ -1,4 +1,4 @@
-/** Benchmarks of checking and recording; {@code .ci/costs} runs them. */
+/** Benchmarks of checking and recording; {@code .ci/overhead} runs them. */
 @NullMarked
 package turtlelab.checker.bench;
 

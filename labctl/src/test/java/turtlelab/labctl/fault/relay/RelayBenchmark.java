@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.LabClock;
 
-/** A benchmark of echo round trips, direct and through a relay; {@code .ci/costs} runs it. */
+/** A benchmark of echo round trips, direct and through a relay; {@code .ci/overhead} runs it. */
 final class RelayBenchmark {
     private static final int TRIPS = 20_000;
     private static final int LARGE = 64 << 10;

@@ -21,7 +21,7 @@ import turtlelab.node.state.mvcc.Operation;
 /**
  * A benchmark of the CPU time that authorization adds to one put in a cluster of three: one member
  * looks up the token, and each checks the entry. The user has a hundred permissions. {@code
- * .ci/costs} runs it.
+ * .ci/overhead} runs it.
  */
 final class AuthorizationCost {
     private static final int PUTS = 1_000_000;

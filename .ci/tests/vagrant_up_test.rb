@@ -10,7 +10,7 @@ require "tmpdir"
 class VagrantUpTest < Minitest::Test
   parallelize_me!
 
-  PROJECT = File.expand_path("..", __dir__)
+  PROJECT = File.expand_path("../..", __dir__)
   CENTOS = "cloud.centos.org/centos/10-stream/x86_64/images/" \
            "CentOS-Stream-Vagrant-VirtualBox-10-latest.x86_64.vagrant-virtualbox.box".freeze
   ALMALINUX = "vagrant.almalinux.org/almalinux/10".freeze
@@ -22,7 +22,7 @@ class VagrantUpTest < Minitest::Test
     FileUtils.cp_r(%w[Vagrantfile bootstrap lab.yaml].map { |name| "#{PROJECT}/#{name}" },
                    path("lab"))
     write("lab/turtlelab.tar.gz", "")
-    @server = IO.popen(["#{__dir__}/doubles/box-server", path("sites")], "r+", err: path("log"))
+    @server = IO.popen(["#{PROJECT}/.ci/doubles/box-server", path("sites")], "r+", err: path("log"))
     @proxy = @server.readline.chomp
     pretend_host("x86_64")
   end
@@ -165,7 +165,7 @@ class VagrantUpTest < Minitest::Test
 
   def vagrant(*arguments, variables: {})
     environment = {
-      "PATH" => "#{__dir__}/doubles:#{ENV.fetch("PATH")}", "VAGRANT_HOME" => path("home"),
+      "PATH" => "#{PROJECT}/.ci/doubles:#{ENV.fetch("PATH")}", "VAGRANT_HOME" => path("home"),
       "VAGRANT_DEFAULT_PROVIDER" => "virtualbox", "VAGRANT_CHECKPOINT_DISABLE" => "1",
       "VBOX_DOUBLE" => @work, "VBOX_DOUBLE_START_ERROR" => STOP, "LAB_BOX" => nil,
       "https_proxy" => @proxy, "CURL_CA_BUNDLE" => path("sites/ca.pem"),

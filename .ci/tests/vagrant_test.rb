@@ -2,7 +2,7 @@ require "minitest/autorun"
 require "tmpdir"
 require "vagrant"
 require "vagrant-libvirt"
-require_relative "../bootstrap/vagrant/plugin"
+require_relative "../../bootstrap/vagrant/plugin"
 
 # What the Vagrantfile makes of a folder, without any machine.
 class VagrantfileTest < Minitest::Test
@@ -33,7 +33,7 @@ class VagrantfileTest < Minitest::Test
 
   def machine_config(provider, name = :turtle1)
     FileUtils.mkdir_p(@root)
-    vagrantfile = File.read(File.expand_path("../Vagrantfile", __dir__))
+    vagrantfile = File.read(File.expand_path("../../Vagrantfile", __dir__))
     write("Vagrantfile", vagrantfile.sub(/^require_relative .*/, "")) # loaded above
     @vagrant ||= Vagrant::Environment.new(cwd: @root)
     @vagrant.vagrantfile.machine_config(name, provider, nil, nil, false)[:config].vm
