@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import turtlelab.common.labclock.MessageKinds;
 import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.labctl.fault.relay.MessageEvent;
@@ -57,16 +58,37 @@ public record NodeSummary(String role, String vote, String response, String log,
     }
 
     /**
-     * The clauses that differ from the other's. A vote alone does not count until it has an effect.
+     * What one move did to a node.
+     *
+     * @param before null if the move started the node
      */
-    public List<String> compareWith(NodeSummary other) {
-        var own = List.of(response, read, role, log, commit);
-        var theirs = List.of(other.response, other.read, other.role, other.log, other.commit);
+    public record Change(@Nullable NodeSummary before, NodeSummary after) {
+
+        /**
+         * The clauses that differ after the same move in another run. A node stores its commit index lazily, so the
+         * value after a restart depends on timing. That index therefore counts only if the move has changed it.
+         */
+        public List<String> compareWith(Change other) {
+            return after.compareWith(other.after, commits() || other.commits());
+        }
+
+        private boolean commits() {
+            return before != null && !before.commit.equals(after.commit);
+        }
+    }
+
+    /** The clauses that differ from the other's. A vote alone does not count until it has an effect. */
+    private List<String> compareWith(NodeSummary other, boolean withCommit) {
+        var own = List.of(response, read, role, log);
+        var theirs = List.of(other.response, other.read, other.role, other.log);
         var different = new ArrayList<String>();
         for (int i = 0; i < own.size(); i++) {
             if (!own.get(i).equals(theirs.get(i))) {
                 different.add(own.get(i));
             }
+        }
+        if (withCommit && !commit.equals(other.commit)) {
+            different.add(commit);
         }
         if (!different.isEmpty() && !vote.equals(other.vote)) {
             different.addFirst(vote);

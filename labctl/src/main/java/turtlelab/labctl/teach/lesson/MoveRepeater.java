@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.common.base.Deadline;
@@ -14,6 +15,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.slowmotion.MessageSelector;
 import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.NodeSummary;
+import turtlelab.labctl.slowmotion.NodeSummary.Change;
 import turtlelab.labctl.slowmotion.TimeController;
 
 /** A repeater of a challenge's moves on a lab with all rules, up to the first difference. */
@@ -33,6 +35,7 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
     String repeat(List<Move> moves) throws InterruptedException {
         var time = new TimeController(lab, false);
         int count = moves.size() - 1; // the last one only carries the final state
+        var before = time.summarize();
         for (int i = 0; i < count; i++) {
             var move = moves.get(i);
             var place = "move %d of %d, %s".formatted(i + 1, count, Printable.line(move.describe()));
@@ -41,15 +44,25 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
             if (problem.isPresent()) {
                 return "With the rule on, %s, is not possible: %s.".formatted(place, problem.get());
             }
-            var difference = compare(time.summarize(), moves.get(i + 1).before());
+            var after = time.summarize();
+            var difference = compare(
+                    listChanges(before, after),
+                    listChanges(move.before(), moves.get(i + 1).before()));
             if (difference.isPresent()) {
                 return STOPPED + "%s: %s.".formatted(place, difference.get());
             }
+            before = after;
         }
         return "None of your %d moves depended on the rule.".formatted(Math.max(0, count));
     }
 
-    private static Optional<String> compare(Map<String, NodeSummary> now, Map<String, NodeSummary> then) {
+    private static Map<String, Change> listChanges(Map<String, NodeSummary> before, Map<String, NodeSummary> after) {
+        var changes = new TreeMap<String, Change>();
+        after.forEach((node, summary) -> changes.put(node, new Change(before.get(node), summary)));
+        return changes;
+    }
+
+    private static Optional<String> compare(Map<String, Change> now, Map<String, Change> then) {
         for (var node : now.entrySet()) {
             var clauses = node.getValue().compareWith(then.getOrDefault(node.getKey(), node.getValue()));
             if (!clauses.isEmpty()) {
