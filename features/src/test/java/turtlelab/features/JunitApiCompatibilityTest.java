@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.junit.TurtleCluster;
 
-/** The extension's methods of version 0.1.1, with the signatures that compiled tests link to. */
+/** The extension's methods of versions 0.1.1 and 0.2.0, with the signatures that compiled tests link to. */
 class JunitApiCompatibilityTest {
 
     @Test
@@ -24,6 +24,10 @@ class JunitApiCompatibilityTest {
                         "public void kill(String)",
                         "public void restart(String)",
                         "public void inject(String)",
-                        "public void heal()");
+                        "public void heal()",
+                        "public void beforeAll(ExtensionContext)",
+                        "public void beforeEach(ExtensionContext)",
+                        "public void afterEach(ExtensionContext)",
+                        "public void afterAll(ExtensionContext)");
     }
 }

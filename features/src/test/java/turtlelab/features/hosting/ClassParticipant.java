@@ -40,6 +40,11 @@ final class ClassParticipant {
         return response.body();
     }
 
+    /** Returns to a seat, as a browser does that has stored its token. */
+    void useToken(String stored) {
+        token = stored;
+    }
+
     HttpResponse<String> post(String path, Map<String, ?> body) throws IOException, InterruptedException {
         return client.send(
                 request(path)

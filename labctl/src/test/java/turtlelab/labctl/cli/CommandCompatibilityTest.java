@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every command and option of versions 0.1.0 and 0.1.1 is still accepted. Never edit the golden
+ * Every command and option of versions 0.1.0, 0.1.1 and 0.2.0 is still accepted. Never edit the golden
  * files.
  */
 class CommandCompatibilityTest {
     @ParameterizedTest
-    @ValueSource(strings = {"13f3e079", "77229422"})
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8"})
     void everyRecordedCommandAndOptionExists(String commit, @TempDir Path folder) throws IOException {
         var labctl = new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
         var golden = Files.readAllLines(Path.of("src/test/resources/compatibility", commit + "-commands.txt"));

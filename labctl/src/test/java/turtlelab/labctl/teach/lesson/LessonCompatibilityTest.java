@@ -4,27 +4,60 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.classroom.lesson.format.LessonCatalog;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.teach.agenda.AgendaPlan;
 
-/**
- * The lessons of version 0.1.1 stand for those that trainers wrote then. Never edit the archive.
- */
+/** The lessons, incidents and agendas of earlier versions stand for those of trainers. Never edit them. */
 class LessonCompatibilityTest {
 
+    private static final Path GOLDEN = Path.of("src/test/resources/compatibility");
+
+    @ParameterizedTest
+    @CsvSource({"77229422, 29", "d72d6ad8, 41"})
+    void everyLessonFileStillLoads(String commit, int count) throws IOException {
+        assertThat(read(commit + "-lessons.zip").sources())
+                .hasSize(count)
+                .allSatisfy(it -> assertThat(it.parse().steps()).isNotEmpty());
+    }
+
     @Test
-    void everyLessonFileStillLoads() throws IOException {
+    void everyIncidentFileStillLoads() throws IOException {
+        assertThat(read("d72d6ad8-incidents.zip").sources())
+                .hasSize(8)
+                .allSatisfy(
+                        it -> assertThat(it.parseIncident().lesson().steps()).isNotEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"d72d6ad8-half-day.yaml", "d72d6ad8-full-day.yaml"})
+    void everyItemOfAnAgendaIsStillFound(String file) throws IOException {
+        var items = Files.readAllLines(GOLDEN.resolve(file)).stream()
+                .filter(it -> it.startsWith("  - "))
+                .toList();
+
+        var plan = AgendaPlan.load(file, GOLDEN, ProgramLocator.ofThisMachine(Map.of()));
+
+        assertThat(plan.entries()).isNotEmpty().hasSameSizeAs(items);
+    }
+
+    private static LessonCatalog read(String archive) throws IOException {
         var files = new HashMap<String, String>();
-        try (var zip = new ZipFile("src/test/resources/compatibility/77229422-lessons.zip")) {
+        try (var zip = new ZipFile(GOLDEN.resolve(archive).toFile())) {
             for (var entry : Collections.list(zip.entries())) {
                 files.put(entry.getName(), new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
             }
         }
-        assertThat(LessonCatalog.of("0.1.1", files).sources())
-                .hasSize(29)
-                .allSatisfy(it -> assertThat(it.parse().steps()).isNotEmpty());
+        return LessonCatalog.of(archive, files);
     }
 }
