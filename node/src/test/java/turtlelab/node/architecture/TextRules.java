@@ -30,6 +30,11 @@ final class TextRules {
             "setSoTimeout\\([\\d_]{5,}",
             "Deadline\\.in\\(Duration\\.of[SM]\\w+\\(\\d+\\), Clock\\.SYSTEM"));
 
+    /** The product's own addresses, in 127.0 and 127.1, also serve as mere text. */
+    private static final Pattern NUMBERED_NETWORK = Pattern.compile("\\b127\\.(?![01]\\.|255\\.)(?:\\d+|%d)\\.");
+
+    private static final Pattern DEEP_INDENTATION = Pattern.compile("(?<=^ {40}) *\\S+");
+
     private TextRules() {}
 
     static List<RuleViolation> shortFile(SourceFile source) {
@@ -63,6 +68,17 @@ final class TextRules {
         if (!source.isJava() || !source.isTest() || source.has("example")) return List.of();
         var code = JavaText.codeOf(source.text());
         return matches(source, code, UNSCALED_TIMEOUT, "use TestTimeouts");
+    }
+
+    /** A network that a test numbers by hand collides with the same test in another checkout. */
+    static List<RuleViolation> allocatedNetworks(SourceFile source) {
+        if (!source.isJava() || !source.isTest()) return List.of();
+        return matches(source, source.text(), NUMBERED_NETWORK, "use TestNetwork");
+    }
+
+    static List<RuleViolation> shallowIndentation(SourceFile source) {
+        if (!source.isJava()) return List.of();
+        return matches(source, source.text(), DEEP_INDENTATION, "indented 40 columns; use a variable or a loop");
     }
 
     static List<RuleViolation> noLeftovers(SourceFile source) {

@@ -18,6 +18,20 @@ class TextRulesTest {
     }
 
     @Test
+    void aLineIsIndentedLessThan40Columns() {
+        assertThat(TextRules.shallowIndentation(main(" ".repeat(36) + "x"))).isEmpty();
+        assertThat(TextRules.shallowIndentation(main(" ".repeat(40) + "x\n" + " ".repeat(44) + "x")))
+                .hasSize(2);
+    }
+
+    @Test
+    void aTestNumbersNoLoopbackNetwork() {
+        var test = new SourceFile("node/src/test/java/AnIT.java", "127.0.0.2\n127." + "12.3.4");
+
+        assertThat(TextRules.allocatedNetworks(test)).singleElement().asString().contains(":2:", "use TestNetwork");
+    }
+
+    @Test
     void aLineOf120ColumnsIsTheLongestUnlessItImports() {
         assertThat(TextRules.shortLines(main("x".repeat(120)))).isEmpty();
         assertThat(TextRules.shortLines(main("\n" + "x".repeat(121)))).hasToString("[" + MAIN + ":2: 101 columns]");

@@ -46,6 +46,16 @@ class TidyTest {
     }
 
     @Test
+    void testsGetTheirNetworksFromTheAllocator() {
+        assertNoViolations(TextRules::allocatedNetworks);
+    }
+
+    @Test
+    void expressionsAreNotNestedDeeply() {
+        assertNoViolations(TextRules::shallowIndentation);
+    }
+
+    @Test
     void threadsThatMayReadTheStoreAreNeverInterrupted() {
         assertNoViolations(InterruptRule::check);
     }
