@@ -21,7 +21,7 @@ import turtlelab.etcdctl.v2.V2Subcommand;
 /** The output of {@code cluster-health}, line by line. */
 class ClusterHealthTest {
 
-    private static final String UNUSED = "http://127.9.2.9:1";
+    private static final String UNUSED = "http://127.0.0.1:1";
 
     private final FakeV2Member one = new FakeV2Member();
     private final FakeV2Member two = new FakeV2Member();
@@ -74,7 +74,7 @@ class ClusterHealthTest {
                         member 1 is healthy: got healthy result from %s
                         member 2 is healthy: got healthy result from %s
                         failed to check the health of member 3 on %s: Get "%s/health": \
-                        dial tcp 127.9.2.9:1: connect: connection refused
+                        dial tcp 127.0.0.1:1: connect: connection refused
                         member 3 is unreachable: [%s] are all unreachable
                         cluster is degraded
                         """.formatted(one.url(), two.url(), UNUSED, UNUSED, UNUSED));
@@ -174,7 +174,7 @@ class ClusterHealthTest {
         assertThat(etcdctlResult.out()).isEqualTo("cluster may be unhealthy: failed to list members\n");
         assertThat(etcdctlResult.err())
                 .startsWith("Error:  client: etcd cluster is unavailable or misconfigured; error #0:"
-                        + " dial tcp 127.9.2.9:1: connect: connection refused\n")
+                        + " dial tcp 127.0.0.1:1: connect: connection refused\n")
                 .endsWith("hint: no connection: is a node running there?\n");
     }
 }

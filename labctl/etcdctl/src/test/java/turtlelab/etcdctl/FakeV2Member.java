@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A fake HTTP member that returns stubbed responses and records requests. */
 final class FakeV2Member implements AutoCloseable {
 
-    private static final String HOST = "127.9.2.1";
+    private static final String HOST = "127.0.0.1";
 
     /** A stubbed response. */
     private record Stub(int status, String body) {}

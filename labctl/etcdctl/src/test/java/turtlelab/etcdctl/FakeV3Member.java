@@ -26,7 +26,7 @@ import turtlelab.common.base.TestTimeouts;
 /** A fake gRPC member with one key, {@code one = uno}, unless it is set to fail. */
 final class FakeV3Member implements AutoCloseable {
 
-    private static final String HOST = "127.9.2.2";
+    private static final String HOST = "127.0.0.1";
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
             .setClusterId(-1)
             .setMemberId(2)

@@ -12,8 +12,8 @@ class TotalTimeoutTest {
 
     @Test
     void theCommandTimesOutBeforeEveryEndpointDoes() throws Exception {
-        try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.9.2.1"))) {
-            var url = "http://127.9.2.1:" + silent.getLocalPort();
+        try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+            var url = "http://127.0.0.1:" + silent.getLocalPort();
             var endpoints = String.join(",", url, url, url, url);
             var etcdctlResult = EtcdctlResult.ours(
                     Map.of(), "--no-sync", "--endpoints", endpoints, "--total-timeout=500ms", "get", "k");

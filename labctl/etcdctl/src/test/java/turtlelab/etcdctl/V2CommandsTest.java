@@ -173,7 +173,7 @@ class V2CommandsTest {
     @Test
     void aWriteThatWasNotSentGoesToTheNextEndpoint() {
         member.stub("PUT /v2/keys/one", 200, "{\"action\":\"set\",\"node\":{\"value\":\"1\"}}");
-        var endpoints = "http://127.9.2.9:1," + member.url();
+        var endpoints = "http://127.0.0.1:1," + member.url();
         var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
         assertThat(etcdctlResult).isEqualTo(new EtcdctlResult(0, "1\n", ""));
     }

@@ -84,7 +84,7 @@ class V2WatchIT {
     @Test
     void aWatchGoesToTheNextMember() {
         member.stub(watch(0), 200, event("set", "new", 9));
-        var endpoints = "http://127.9.2.9:1," + member.url();
+        var endpoints = "http://127.0.0.1:1," + member.url();
         assertThat(EtcdctlResult.ours(V2, "--no-sync", "--endpoints", endpoints, "watch", "k")
                         .out())
                 .isEqualTo("new\n");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The v3 commands against a fake: forms, endpoints, and failures with their cause. */
 class V3CommandsTest {
 
-    private static final String UNUSED = "127.9.2.9:1";
+    private static final String UNUSED = "127.0.0.1:1";
 
     @Test
     void getPrintsKeyAndValue() throws Exception {
@@ -69,9 +69,9 @@ class V3CommandsTest {
 
     @Test
     void aNodeThatIsPausedIsPassedOver() throws Exception {
-        try (var paused = new ServerSocket(0, 1, InetAddress.ofLiteral("127.9.2.8"));
+        try (var paused = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 var member = FakeV3Member.healthy()) {
-            var endpoints = "127.9.2.8:" + paused.getLocalPort() + "," + member.endpoint();
+            var endpoints = "127.0.0.1:" + paused.getLocalPort() + "," + member.endpoint();
             assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
                     .isEqualTo(new EtcdctlResult(0, "OK\n", ""));
         }
@@ -79,8 +79,8 @@ class V3CommandsTest {
 
     @Test
     void aStalledEndpointGetsTheFullTimeoutIfNoOtherResponds() throws Exception {
-        try (var slow = new ServerSocket(0, 1, InetAddress.ofLiteral("127.9.2.8"))) {
-            var silent = "127.9.2.8:" + slow.getLocalPort();
+        try (var slow = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            var silent = "127.0.0.1:" + slow.getLocalPort();
             var endpoints = silent + "," + UNUSED;
             var limit = "--command-timeout=3s";
             assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, limit, "get", "a")
@@ -106,7 +106,7 @@ class V3CommandsTest {
                         .err())
                 .isEqualTo("""
                         Error: context deadline exceeded
-                        127.9.2.9:1: no connection: is a node running there?
+                        127.0.0.1:1: no connection: is a node running there?
                         """);
     }
 

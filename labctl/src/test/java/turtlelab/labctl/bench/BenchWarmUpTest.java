@@ -33,7 +33,7 @@ class BenchWarmUpTest {
 
     private static int stepsOf(double... rates) throws InterruptedException {
         var load = new Scripted(new ArrayDeque<>(DoubleStream.of(rates).boxed().toList()));
-        BenchWarmUp.run(load, new BenchTargets(List.of("http://127.2.12.2:2379"), Tls.NONE));
+        BenchWarmUp.run(load, new BenchTargets(List.of("http://127.0.0.12:2379"), Tls.NONE));
         return rates.length - load.left().size();
     }
 

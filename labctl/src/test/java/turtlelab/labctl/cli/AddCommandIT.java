@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -21,12 +22,14 @@ class AddCommandIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 81, 1);
+        TestLabs.writeFile(folder, network, 1);
         assertThat(labctl("up").exitCode()).isZero();
     }
 
@@ -44,14 +47,14 @@ class AddCommandIT {
     void aNewNodeIsPromotedToVoter() {
         var added = labctl("add", "turtle2");
         assertThat(added.exitCode()).as(added.err()).isZero();
-        assertThat(added.out()).isEqualTo("turtle2 http://127.2.81.3:2379\n");
+        assertThat(added.out()).isEqualTo("turtle2 http://" + network.address(3) + ":2379\n");
         assertThat(added.err()).contains("turtle2: learner added", "turtle2: promoted to voter");
         assertThat(driver.learners).isEmpty();
     }
 
     @Test
     void aNewNodeWithoutANameGetsTheNextFreeOne() {
-        assertThat(labctl("add").out()).isEqualTo("turtle2 http://127.2.81.3:2379\n");
+        assertThat(labctl("add").out()).isEqualTo("turtle2 http://" + network.address(3) + ":2379\n");
         assertThat(labctl("add", "turtle4").out()).startsWith("turtle4 ");
         assertThat(labctl("add").out()).startsWith("turtle5 ");
     }

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.FixedAddressLock;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -15,6 +17,7 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 
 /** Tests of a lab without a {@code lab.yaml}, and of creating that file. */
+@ExtendWith(FixedAddressLock.class)
 class DefaultLabIT {
 
     @TempDir
@@ -50,12 +53,12 @@ class DefaultLabIT {
     void aLabIsFoundFromTheFoldersBelowItAndByItsFolder() throws IOException {
         var below = Files.createDirectories(folder.resolve("lab/a/b"));
         var other = Files.createDirectory(folder.resolve("other"));
-        new LabFolder(folder.resolve("lab/.lab")).record(TestLabs.threeTurtles(49));
-        assertThat(labctlIn(below, "config", "turtle1").out()).contains("127.2.49.2");
-        assertThat(labctlIn(other, "config", "turtle1").out()).doesNotContain("127.2.49.2");
+        new LabFolder(folder.resolve("lab/.lab")).record(TestLabs.threeTurtles());
+        assertThat(labctlIn(below, "config", "turtle1").out()).contains("127.0.0.12");
+        assertThat(labctlIn(other, "config", "turtle1").out()).doesNotContain("127.0.0.12");
         assertThat(labctlIn(other, "config", "turtle1", "--lab", "%s/lab".formatted(folder))
                         .out())
-                .contains("127.2.49.2");
+                .contains("127.0.0.12");
         assertThat(labctlIn(other, "status").err())
                 .startsWith("labctl: no lab exists in " + other + ": run `labctl up`, or go to");
     }
@@ -83,8 +86,8 @@ class DefaultLabIT {
 
     @Test
     void initLeavesAnExistingLabAlone() throws IOException {
-        new LabFolder(folder.resolve(".lab")).record(TestLabs.threeTurtles(49));
+        new LabFolder(folder.resolve(".lab")).record(TestLabs.threeTurtles());
         assertThat(labctl("init").out()).contains("after `labctl down`");
-        assertThat(labctl("config", "turtle1").out()).contains("127.2.49.2");
+        assertThat(labctl("config", "turtle1").out()).contains("127.0.0.12");
     }
 }

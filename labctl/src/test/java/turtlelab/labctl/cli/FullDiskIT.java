@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.fixture.LabctlRun;
 
@@ -21,9 +22,9 @@ class FullDiskIT {
     private static final String LAB = """
             engine: etcd
             nodes:
-              - { name: turtle1, local: 127.2.36.2, vm: 10.0.0.2 }
-              - { name: turtle2, local: 127.2.36.3, vm: 10.0.0.3 }
-              - { name: turtle3, local: 127.2.36.4, vm: 10.0.0.4 }
+              - { name: turtle1, local: %1$s.2, vm: 10.0.0.2 }
+              - { name: turtle2, local: %1$s.3, vm: 10.0.0.3 }
+              - { name: turtle3, local: %1$s.4, vm: 10.0.0.4 }
             """;
 
     @TempDir
@@ -33,7 +34,8 @@ class FullDiskIT {
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        Files.writeString(folder.resolve("lab.yaml"), LAB);
+        Files.writeString(
+                folder.resolve("lab.yaml"), LAB.formatted(TestNetwork.allocate().prefix()));
         state = Files.createDirectory(folder.resolve(".lab"));
     }
 

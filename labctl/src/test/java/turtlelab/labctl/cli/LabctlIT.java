@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -26,12 +27,14 @@ class LabctlIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        TestLabs.writeFile(folder, 1, 3);
+        TestLabs.writeFile(folder, network, 3);
     }
 
     private LabctlRun labctl(String... args) {
@@ -44,8 +47,8 @@ class LabctlIT {
         assertThat(up.err()).contains("turtle2: healthy");
         assertThat(up.exitCode()).isZero();
         assertThat(up.out())
-                .contains("http://127.2.1.2:2379,http://127.2.1.3:2379,http://127.2.1.4:2379")
-                .contains("etcdctl --endpoints http://127.2.1.2:2379,", " endpoint health");
+                .contains("http://%1$s.2:2379,http://%1$s.3:2379,http://%1$s.4:2379".formatted(network.prefix()))
+                .contains("etcdctl --endpoints http://" + network.address(2) + ":2379,", " endpoint health");
     }
 
     @Test
@@ -56,12 +59,12 @@ class LabctlIT {
 
     @Test
     void upRunsPreflightChecksBeforeCreatingAnything() throws IOException {
-        try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral("127.2.1.3"))) {
+        try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral(network.address(3)))) {
             var up = labctl("up");
             assertThat(up.exitCode()).isEqualTo(2);
             assertThat(up.err())
                     .startsWith("labctl: nothing was started:\n")
-                    .contains("  turtle2: 127.2.1.3:2379 is held by process ")
+                    .contains("  turtle2: " + network.address(3) + ":2379 is held by process ")
                     .contains("fix: stop it (kill " + ProcessHandle.current().pid() + ")");
             assertThat(driver.acts).isEmpty();
             assertThat(folder.resolve(".lab")).doesNotExist();
@@ -73,8 +76,8 @@ class LabctlIT {
     void restartStopsNothingThatCouldNotStartAgain() throws IOException {
         labctl("up");
         labctl("stop", "turtle2");
-        try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral("127.2.1.3"))) {
-            assertThat(labctl("restart").err()).contains("turtle2: 127.2.1.3:2379 is held by");
+        try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral(network.address(3)))) {
+            assertThat(labctl("restart").err()).contains("turtle2: " + network.address(3) + ":2379 is held by");
             assertThat(driver.running()).hasSize(2);
         }
     }
@@ -83,7 +86,7 @@ class LabctlIT {
     void aNodeThatTheClusterRunsWithoutIsShownWithTheFix() {
         labctl("up");
         labctl("kill", "turtle3");
-        driver.remove(driver.id("127.2.1.4"));
+        driver.remove(driver.id(network.address(4)));
         var status = labctl("status");
         assertThat(status.exitCode()).isZero();
         assertThat(labctl("status", "turtle3").exitCode()).isEqualTo(5);
@@ -136,13 +139,13 @@ class LabctlIT {
     @Test
     void anEvenNumberOfNodesIsRefused() throws IOException {
         assertThat(labctl("up", "--nodes", "4").exitCode()).isEqualTo(1);
-        TestLabs.writeFile(folder, 1, 2);
+        TestLabs.writeFile(folder, network, 2);
         assertRefused(labctl("up"), "2 nodes in ");
     }
 
     @Test
     void anAbsurdNumberOfNodesIsRefused() throws IOException {
-        TestLabs.writeFile(folder, 1, 99);
+        TestLabs.writeFile(folder, network, 99);
         assertRefused(labctl("up"), "99 nodes in ");
         assertRefused(LabctlRun.labctl(folder, driver, Map.of("TURTLES", "4"), "up"), "TURTLES=4 in the");
     }
@@ -288,11 +291,13 @@ class LabctlIT {
     void ctlConnectsToTheLabUnlessEndpointsAreGiven() {
         assertThat(ctl("get", "-q", "one")).contains("127.0.0.1:2379");
         labctl("up");
-        assertThat(ctl("get", "-q", "one")).contains("127.2.1.2:2379").contains("127.2.1.4:2379");
-        assertThat(ctl("get", "-q", "one", "--", "-C")).contains("127.2.1.2:2379");
-        assertThat(ctl("-C=http://127.2.1.9:1", "get", "-q", "one"))
-                .contains("127.2.1.9:1")
-                .doesNotContain("127.2.1.2");
+        assertThat(ctl("get", "-q", "one"))
+                .contains(network.address(2) + ":2379")
+                .contains(network.address(4) + ":2379");
+        assertThat(ctl("get", "-q", "one", "--", "-C")).contains(network.address(2) + ":2379");
+        assertThat(ctl("-C=http://" + network.address(9) + ":1", "get", "-q", "one"))
+                .contains(network.address(9) + ":1")
+                .doesNotContain(network.address(2));
     }
 
     private String ctl(String... args) {

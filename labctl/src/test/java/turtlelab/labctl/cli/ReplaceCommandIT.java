@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -18,12 +19,14 @@ class ReplaceCommandIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 82, 3);
+        TestLabs.writeFile(folder, network, 3);
         assertThat(labctl("up").exitCode()).isZero();
         driver.acts.clear();
     }
@@ -51,7 +54,7 @@ class ReplaceCommandIT {
         driver.corrupt.add("turtle3");
         var replaced = labctl("replace", "turtle3");
         assertThat(replaced.exitCode()).as(replaced.err()).isZero();
-        assertThat(replaced.out()).isEqualTo("turtle3 http://127.2.82.4:2379\n");
+        assertThat(replaced.out()).isEqualTo("turtle3 http://" + network.address(4) + ":2379\n");
         assertThat(replaced.err())
                 .contains("turtle3: member removed", "turtle3: stopped", "turtle3: wiped")
                 .contains("turtle3: learner added", "turtle3: promoted to voter");

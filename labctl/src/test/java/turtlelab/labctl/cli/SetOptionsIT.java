@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -27,7 +28,7 @@ class SetOptionsIT {
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        TestLabs.writeFile(folder, 85, 3);
+        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
     }
 
     private LabctlRun labctl(String... args) {

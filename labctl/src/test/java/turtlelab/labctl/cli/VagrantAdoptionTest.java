@@ -31,7 +31,7 @@ class VagrantAdoptionTest {
 
     @BeforeEach
     void vagrantUp() throws IOException {
-        TestLabs.writeFile(folder, 197, 3);
+        TestLabs.writeFile(folder, TestLabs.nodes(3));
         var machine = Files.createDirectories(folder.resolve(".vagrant/machines/turtle1/virtualbox"));
         Files.writeString(machine.resolve("id"), "1");
         Files.writeString(folder.resolve(".vagrant/turtlelab.json"), "{\"TURTLES\":\"5\",\"LAB_NET\":\"192.168.57\"}");
@@ -71,7 +71,7 @@ class VagrantAdoptionTest {
 
     @Test
     void downOfALocalLabSaysThatMachinesRemain() {
-        state().record(TestLabs.threeTurtles(197));
+        state().record(TestLabs.threeTurtles());
         assertThat(labctl("down").err()).containsOnlyOnce("also has Vagrant machines");
     }
 

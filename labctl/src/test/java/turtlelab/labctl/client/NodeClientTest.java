@@ -21,7 +21,7 @@ class NodeClientTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.2.13.1", 0), 0);
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.start();
         client = client(Duration.ofSeconds(10));
     }
@@ -32,7 +32,7 @@ class NodeClientTest {
     }
 
     private NodeClient client(Duration limit) {
-        var url = "http://127.2.13.1:" + server.getAddress().getPort();
+        var url = "http://127.0.0.1:" + server.getAddress().getPort();
         return new NodeClient(url, limit);
     }
 
@@ -100,7 +100,7 @@ class NodeClientTest {
         stub("/health", 200, "not json");
         assertThat(reason(client.health())).contains("not json");
         server.stop(0);
-        assertThat(reason(client.members())).startsWith("connection to http://127.2.13.1");
+        assertThat(reason(client.members())).startsWith("connection to http://127.0.0.1");
     }
 
     @Test

@@ -19,6 +19,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.http.SimpleHttp.Reply;
 import turtlelab.common.http.SimpleHttp.Request;
@@ -46,7 +47,7 @@ class DiscoveryServerIT {
 
     private static DiscoveryServer open(Clock time, Duration stale, DiscoveryServer.Faults faults) {
         var tokens = new DiscoveryTokenStore(new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
-        var address = new InetSocketAddress("127.2.30.1", 0);
+        var address = new InetSocketAddress("127.0.0.1", 0);
         return DiscoveryServer.open(address, "", tokens, faults, time);
     }
 
@@ -65,7 +66,7 @@ class DiscoveryServerIT {
     @Test
     void aTokenHidesItsConfiguration() throws IOException {
         var token = token();
-        assertThat(token).matches("http://127\\.2\\.30\\.1:\\d+/[a-f0-9]{32}");
+        assertThat(token).matches("http://127\\.0\\.0\\.1:\\d+/[a-f0-9]{32}");
         assertThat(get(token + "/_config/size").body()).contains("\"value\":\"2\"");
         assertThat(get(token).body()).contains("\"nodes\":[]").doesNotContain("_config");
         assertThat(get(server.url() + "/new").status()).isEqualTo(200);
@@ -142,15 +143,17 @@ class DiscoveryServerIT {
         server.close();
         server = open(Clock.SYSTEM, Duration.ZERO, DiscoveryServer.Faults.NONE);
         var discovery = "--discovery=" + get(server.url() + "/new?size=3").body();
+        var network = TestNetwork.allocate();
         var etcds = new ArrayList<ServerProcess>();
         try {
             for (int i = 1; i <= 3; i++) {
-                etcds.add(ServerProcess.startEtcd(folder, "e" + i, "127.2.30.1" + i, discovery));
+                etcds.add(ServerProcess.startEtcd(folder, "e" + i, network.address(i), discovery));
             }
             for (int i = 1; i <= 3; i++) {
-                etcds.get(i - 1).awaitHealthy("http://127.2.30.1" + i + ":2379");
+                etcds.get(i - 1).awaitHealthy("http://" + network.address(i) + ":2379");
             }
-            var late = ServerProcess.startEtcd(folder, "e4", "127.2.30.14", discovery, "--discovery-fallback=exit");
+            var late =
+                    ServerProcess.startEtcd(folder, "e4", network.address(4), discovery, "--discovery-fallback=exit");
             etcds.add(late);
             assertThat(late.exitWithin(30)).isNotZero();
             assertThat(late.output()).contains("cluster is full");

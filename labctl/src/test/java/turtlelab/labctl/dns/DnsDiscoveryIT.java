@@ -29,6 +29,7 @@ import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.dns.provider.Rfc2136Provider;
 import turtlelab.labctl.dns.server.DnsFaults;
@@ -47,6 +48,7 @@ class DnsDiscoveryIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final List<ServerProcess> etcds = new ArrayList<>();
     private final NodeRecords records = new NodeRecords(DOMAIN, Ports.STANDARD, 1);
     private final DnsZone zone = new DnsZone(NodeRecords.name(DOMAIN), 1, Clock.SYSTEM);
@@ -67,7 +69,7 @@ class DnsDiscoveryIT {
     private void start(int number) throws IOException {
         var host = host(number);
         var resolv = folder.resolve("resolv.conf");
-        Files.writeString(resolv, "nameserver 127.2.34.53\n");
+        Files.writeString(resolv, "nameserver " + network.address(53) + "\n");
         var etcd = """
                 mount --bind %s /etc/resolv.conf && exec %s --enable-v2 --name=n%d \
                 --data-dir=%s --discovery-srv=lab.test --peer-auto-tls \
@@ -82,12 +84,16 @@ class DnsDiscoveryIT {
         etcds.add(ServerProcess.start(log, environment, command));
     }
 
-    private static String host(int number) {
-        return "127.2.34." + number;
+    private String host(int number) {
+        return network.address(number);
     }
 
-    private static String clientUrl(int number) {
+    private String clientUrl(int number) {
         return "http://" + host(number) + ":2379";
+    }
+
+    private String peerUrl(int number) {
+        return "http://" + host(number) + ":2380";
     }
 
     private void open(String address, int port) {
@@ -120,7 +126,7 @@ class DnsDiscoveryIT {
         assumeTrue(
                 "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/unshare")),
                 "skipped: a resolver of its own needs root and unshare");
-        open("127.2.34.53", 53);
+        open(network.address(53), 53);
         publish(3);
         for (int i = 1; i <= 3; i++) {
             var service = NodeRecords.name("_etcd-server-ssl._tcp." + DOMAIN);
@@ -143,7 +149,7 @@ class DnsDiscoveryIT {
     }
 
     private String at() {
-        return "127.2.34.54:" + server.address().getPort();
+        return network.address(54) + ":" + server.address().getPort();
     }
 
     private static String labctl(Map<String, String> environment, List<String> args) throws Exception {
@@ -172,7 +178,7 @@ class DnsDiscoveryIT {
                         "--dns-server=" + at(),
                         "--discovery-srv=" + DOMAIN,
                         "--name=n3",
-                        "--initial-advertise-peer-urls=http://127.2.34.3:2380",
+                        "--initial-advertise-peer-urls=" + peerUrl(3),
                         "--data-dir=" + folder.resolve("none")));
     }
 
@@ -191,21 +197,20 @@ class DnsDiscoveryIT {
 
     @Test
     void recordsFollowTheMembership() throws Exception {
-        open("127.2.34.54", 0);
+        open(network.address(54), 0);
         publish(3);
-        var list =
-                "--initial-cluster=n1=http://127.2.34.1:2380,n2=http://127.2.34.2:2380," + "n3=http://127.2.34.3:2380";
+        var list = "--initial-cluster=n1=%s,n2=%s,n3=%s".formatted(peerUrl(1), peerUrl(2), peerUrl(3));
         for (int i = 1; i <= 3; i++) {
             etcds.add(ServerProcess.startEtcd(folder, "n" + i, host(i), list));
         }
         awaitHealthy();
         assertThat(findings()).noneMatch(DnsConsistencyCheck.Finding::problem);
         assertThat(ctl("--discovery-srv=lab.test", "cluster-health"))
-                .contains("got healthy result from http://127.2.34.3:2379")
+                .contains("got healthy result from " + clientUrl(3))
                 .endsWith("cluster is healthy\n");
-        assertThat(ctl("--endpoints=http://127.9.1.9:1", "-D=lab.test", "cluster-health"))
+        assertThat(ctl("--endpoints=http://127.0.0.1:1", "-D=lab.test", "cluster-health"))
                 .endsWith("cluster is healthy\n");
-        assertThat(ctl("--endpoints=127.9.1.9:1", "--discovery-srv=lab.test", "put", "k", "v"))
+        assertThat(ctl("--endpoints=127.0.0.1:1", "--discovery-srv=lab.test", "put", "k", "v"))
                 .endsWith("OK\n");
         assertThat(ctl("--discovery-srv=other.test", "member", "list"))
                 .contains("_etcd-client-ssl._tcp.other.test", "_etcd-client._tcp.other.test");
@@ -215,7 +220,7 @@ class DnsDiscoveryIT {
                 cluster.members().stream().filter(it -> it.name().equals("n3")).toList();
         etcds.removeLast().close();
         assertThat(wipedThirdJoins())
-                .contains("would remove the dead member n3", "would add n3=http://127.2.34.3:2380")
+                .contains("would remove the dead member n3", "would add n3=" + peerUrl(3))
                 .contains("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
         remove(cluster, gone.getFirst().id());
         assertThat(findings()).anyMatch(it -> it.text().contains("n3.lab.test:2380 does not"));
@@ -230,7 +235,7 @@ class DnsDiscoveryIT {
 
     @Test
     void twoClustersBehindOneDomainAreNamed() throws Exception {
-        open("127.2.34.55", 0);
+        open(network.address(55), 0);
         publish(2);
         for (int i = 1; i <= 2; i++) {
             var alone = "--initial-cluster=n%d=http://%s:2380".formatted(i, host(i));

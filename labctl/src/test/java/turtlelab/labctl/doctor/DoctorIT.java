@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
@@ -26,6 +27,8 @@ class DoctorIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     private List<Diagnostic> examine(Lab lab, ProgramLocator programLocator) {
         var host = new LiveLab.HostContext(programLocator, Clock.SYSTEM);
         var state = new LabFolder(folder.resolve(LabFolder.NAME));
@@ -38,21 +41,21 @@ class DoctorIT {
 
     @Test
     void aFreshMachineHasNoProblem() {
-        var findings = examine(TestLabs.threeTurtles(8), withEtcd());
+        var findings = examine(TestLabs.threeTurtles(network), withEtcd());
         assertThat(findings).noneMatch(Diagnostic::isProblem);
-        assertThat(findings).extracting(Diagnostic::what).contains("turtle1: 127.2.8.2:2379 is free");
+        assertThat(findings).extracting(Diagnostic::what).contains("turtle1: " + network.address(2) + ":2379 is free");
     }
 
     @Test
     void aPortInUseIsReportedWithItsOwner() throws IOException {
-        var address = InetAddress.getByName("127.2.9.3");
+        var address = InetAddress.getByName(network.address(3));
         try (var _ = new ServerSocket(2380, 1, address)) {
-            var problems = examine(TestLabs.threeTurtles(9), withEtcd()).stream()
+            var problems = examine(TestLabs.threeTurtles(network), withEtcd()).stream()
                     .filter(Diagnostic::isProblem)
                     .toList();
             assertThat(problems).hasSize(1);
             assertThat(problems.getFirst().what())
-                    .startsWith("turtle2: 127.2.9.3:2380 is held by process")
+                    .startsWith("turtle2: " + network.address(3) + ":2380 is held by process")
                     .contains(String.valueOf(ProcessHandle.current().pid()));
         }
     }
@@ -60,7 +63,7 @@ class DoctorIT {
     @Test
     void aMissingEngineIsAProblemWithAFix() {
         var nothing = new ProgramLocator(Optional.empty(), List.of());
-        var findings = examine(TestLabs.threeTurtles(10).withEngine(Engine.ETCD), nothing);
+        var findings = examine(TestLabs.threeTurtles(network).withEngine(Engine.ETCD), nothing);
         assertThat(findings)
                 .filteredOn(Diagnostic::isProblem)
                 .singleElement()

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.fixture.LabctlRun;
@@ -26,7 +27,7 @@ class CompletionIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 84, 3);
+        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
         try (var driver = new RecordingDriver()) {
             assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
             var script = LabctlRun.labctl(folder, driver, "completion", "bash");

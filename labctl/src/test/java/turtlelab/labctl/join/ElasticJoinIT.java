@@ -40,14 +40,14 @@ class ElasticJoinIT {
 
     @Test
     void prepareBootstrapsRestartsAndUsesAPreparedMemberEntry() throws Exception {
-        try (var fixture = new EtcdJoinFixture(folder, 40, 3)) {
+        try (var fixture = new EtcdJoinFixture(folder, 3)) {
             bootstrapAndRestart(fixture, "prepare");
             var refused = fixture.join(4, "prepared", "--cluster-size=5");
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.out()).isEmpty();
             assertThat(refused.err())
-                    .contains("cluster join failed: no member entry is prepared for http://127.2.40.4:2380")
-                    .contains("etcdctl member add n4 --peer-urls=http://127.2.40.4:2380");
+                    .contains("cluster join failed: no member entry is prepared for " + fixture.peer(4))
+                    .contains("etcdctl member add n4 --peer-urls=" + fixture.peer(4));
             fixture.add(4);
             fixture.joinAndStart(4, "dumb", "--cluster-size=5");
             promoted(fixture, 4, "prepare");
@@ -57,7 +57,7 @@ class ElasticJoinIT {
 
     @Test
     void addBootstrapsRestartsAndGrows() throws Exception {
-        try (var fixture = new EtcdJoinFixture(folder, 41, 3)) {
+        try (var fixture = new EtcdJoinFixture(folder, 3)) {
             bootstrapAndRestart(fixture, "add");
             growByTwoAtOnce(fixture);
         }
@@ -85,8 +85,7 @@ class ElasticJoinIT {
     @ParameterizedTest
     @ValueSource(strings = {"replace", "prune"})
     void theOthersAlsoBringAWipedNodeBack(String strategy) throws Exception {
-        var net = strategy.equals("replace") ? 42 : 43;
-        try (var fixture = new EtcdJoinFixture(folder, net, 3)) {
+        try (var fixture = new EtcdJoinFixture(folder, 3)) {
             bootstrapAndRestart(fixture, strategy);
             var former = fixture.member("n1").id();
             fixture.wipe(1);

@@ -20,6 +20,7 @@ import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
@@ -34,15 +35,14 @@ final class EtcdJoinFixture implements AutoCloseable {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
 
     private final Path folder;
-    private final int net;
+    private final TestNetwork network = TestNetwork.allocate();
     private final DiscoveryServer service;
     private final Map<String, ServerProcess> running = new HashMap<>();
     private final RecordingDriver driver = new RecordingDriver();
     final String url;
 
-    EtcdJoinFixture(Path folder, int net, int size) throws Exception {
+    EtcdJoinFixture(Path folder, int size) throws Exception {
         this.folder = folder;
-        this.net = net;
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service = DiscoveryServer.open(
                 new InetSocketAddress(host(100), 0),
@@ -55,7 +55,7 @@ final class EtcdJoinFixture implements AutoCloseable {
     }
 
     String host(int number) {
-        return "127.2.%d.%d".formatted(net, number);
+        return network.address(number);
     }
 
     String peer(int number) {

@@ -15,8 +15,8 @@ class LabFileTest {
 
     private static final String NODES = """
             nodes:
-              - { name: turtle1, local: 127.2.3.2, vm: 10.0.0.2 }
-              - { name: turtle2, local: 127.2.3.3, vm: 10.0.0.3 }
+              - { name: turtle1, local: 127.0.0.12, vm: 10.0.0.2 }
+              - { name: turtle2, local: 127.0.0.13, vm: 10.0.0.3 }
             """;
 
     @Test
@@ -25,7 +25,7 @@ class LabFileTest {
         assertThat(lab.driver()).isEqualTo("local");
         assertThat(lab.engine()).isEqualTo(Engine.TURTLED);
         assertThat(lab.ports()).isEqualTo(new Ports(2379, 2380));
-        assertThat(lab.nodes().getLast()).isEqualTo(new NodeSpec("turtle2", "127.2.3.3", "10.0.0.3"));
+        assertThat(lab.nodes().getLast()).isEqualTo(new NodeSpec("turtle2", "127.0.0.13", "10.0.0.3"));
     }
 
     @Test
@@ -81,7 +81,7 @@ class LabFileTest {
 
     @Test
     void nodesOnTheLastAddressesCanStillBeNamed() {
-        var text = NODES.replace("127.2.3.2", "127.2.3.254");
+        var text = NODES.replace("127.0.0.12", "127.0.0.254");
         assertThat(LabFile.parse("lab.yaml", text).nodes()).hasSize(2);
     }
 
@@ -113,8 +113,8 @@ class LabFileTest {
 
     @Test
     void anInvalidNodeIsReportedWithItsLine() {
-        assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace("127.2.3.3", "127.2.3")))
-                .hasMessageStartingWith("lab.yaml:3: nodes[1]: node turtle2: '127.2.3' is not");
+        assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace("127.0.0.13", "127.0.0")))
+                .hasMessageStartingWith("lab.yaml:3: nodes[1]: node turtle2: '127.0.0' is not");
     }
 
     @Test
@@ -127,8 +127,8 @@ class LabFileTest {
     void twoNodesOfOneAddressAreRefused() {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace("10.0.0.3", "10.0.0.2")))
                 .hasMessageContaining("two nodes have the vm address '10.0.0.2'");
-        assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace("127.2.3.3", "127.2.3.2")))
-                .hasMessageContaining("two nodes have the local address '127.2.3.2'");
+        assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace("127.0.0.13", "127.0.0.12")))
+                .hasMessageContaining("two nodes have the local address '127.0.0.12'");
     }
 
     @Test

@@ -26,7 +26,7 @@ class LabRecordTest {
                 "1g",
                 new Ports(1, 2),
                 new BoxSource(box),
-                TestLabs.nodes(1, 3),
+                TestLabs.nodes(3),
                 settings,
                 true,
                 Map.of("turtle1", "/bin/etcd"));

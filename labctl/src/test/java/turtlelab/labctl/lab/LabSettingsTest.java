@@ -18,9 +18,9 @@ class LabSettingsTest {
 
     private static final String NODES = """
             nodes:
-              - { name: turtle1, local: 127.2.3.2, vm: 10.0.0.2 }
+              - { name: turtle1, local: 127.0.0.12, vm: 10.0.0.2 }
               - name: turtle2
-                local: 127.2.3.3
+                local: 127.0.0.13
                 vm: 10.0.0.3
                 settings:
                   log-level: debug
@@ -85,7 +85,7 @@ class LabSettingsTest {
         Files.writeString(folder.resolve("lab.json"), """
                 {"driver":"local","engine":"turtled","token":"etcd-cluster","heap":"256m",
                  "ports":{"client":2379,"peer":2380},"box":"bento/centos-stream-10",
-                 "nodes":[{"name":"turtle1","local":"127.2.3.2","vm":"10.0.0.2"}]}
+                 "nodes":[{"name":"turtle1","local":"127.0.0.12","vm":"10.0.0.2"}]}
                 """);
         var raised = new LabFolder(folder).recorded().orElseThrow();
         assertThat(raised.settings()).isEqualTo(LabSettings.NONE);

@@ -8,11 +8,11 @@ import turtlelab.labctl.fixture.TestLabs;
 
 class LabTest {
 
-    private final Lab three = TestLabs.threeTurtles(4);
+    private final Lab three = TestLabs.threeTurtles();
 
     @Test
     void moreNodesGoOnAfterTheLast() {
-        assertThat(three.withNodes(5).nodes().getLast()).isEqualTo(new NodeSpec("turtle5", "127.2.4.6", "10.0.0.6"));
+        assertThat(three.withNodes(5).nodes().getLast()).isEqualTo(new NodeSpec("turtle5", "127.0.0.16", "10.0.0.6"));
     }
 
     @Test
@@ -22,10 +22,10 @@ class LabTest {
 
     @Test
     void machinesMoveToAnotherNetworkAndKeepTheirLastNumbers() {
-        var moved = TestLabs.threeTurtles(1).onNetwork("192.168.56");
+        var moved = TestLabs.threeTurtles().onNetwork("192.168.56");
         assertThat(moved.nodes())
                 .extracting(NodeSpec::vm)
                 .containsExactly("192.168.56.2", "192.168.56.3", "192.168.56.4");
-        assertThat(moved.nodes().getFirst().local()).isEqualTo("127.2.1.2");
+        assertThat(moved.nodes().getFirst().local()).isEqualTo("127.0.0.12");
     }
 }

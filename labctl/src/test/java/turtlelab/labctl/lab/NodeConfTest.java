@@ -11,7 +11,7 @@ import turtlelab.labctl.fixture.TestLabs;
 
 class NodeConfTest {
 
-    private final Lab lab = TestLabs.threeTurtles(5);
+    private final Lab lab = TestLabs.threeTurtles();
     private final RecordingDriver driver = new RecordingDriver();
     private final NodeConf conf =
             NodeConf.of(lab, driver, lab.node("turtle1"), BootstrapConfig.newCluster(lab, driver));
@@ -21,13 +21,13 @@ class NodeConfTest {
     void turtle1HasTheNineLinesOfTheSeedInItsOrder() {
         assertThat(conf.render()).isEqualTo("""
                         ETCD_DATA_DIR="/var/lib/etcd/default.etcd"
-                        ETCD_LISTEN_PEER_URLS="http://127.2.5.2:2380"
-                        ETCD_LISTEN_CLIENT_URLS="http://127.2.5.2:2379,http://localhost:2379"
+                        ETCD_LISTEN_PEER_URLS="http://127.0.0.12:2380"
+                        ETCD_LISTEN_CLIENT_URLS="http://127.0.0.12:2379,http://localhost:2379"
                         ETCD_NAME="turtle1"
-                        ETCD_INITIAL_ADVERTISE_PEER_URLS="http://127.2.5.2:2380"
-                        ETCD_ADVERTISE_CLIENT_URLS="http://127.2.5.2:2379"
-                        ETCD_INITIAL_CLUSTER="turtle1=http://127.2.5.2:2380,\
-                        turtle2=http://127.2.5.3:2380,turtle3=http://127.2.5.4:2380"
+                        ETCD_INITIAL_ADVERTISE_PEER_URLS="http://127.0.0.12:2380"
+                        ETCD_ADVERTISE_CLIENT_URLS="http://127.0.0.12:2379"
+                        ETCD_INITIAL_CLUSTER="turtle1=http://127.0.0.12:2380,\
+                        turtle2=http://127.0.0.13:2380,turtle3=http://127.0.0.14:2380"
                         ETCD_INITIAL_CLUSTER_TOKEN="etcd-cluster"
                         ETCD_INITIAL_CLUSTER_STATE="new"
                         """);

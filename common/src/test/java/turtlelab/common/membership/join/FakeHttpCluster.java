@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,10 +24,15 @@ import turtlelab.common.base.Json;
 import turtlelab.common.client.RemoteMember;
 
 /**
- * A fake of the HTTP endpoints that joining uses. Its members listen on loopback addresses and can
+ * A fake of the HTTP endpoints that joining uses. Its members listen on ports of 127.0.0.1 and can
  * be killed. It records every change.
  */
 final class FakeHttpCluster implements AutoCloseable {
+    /** A port that refuses connections. The system assigns no port below 1024, so no other test gets it. */
+    static final int CLOSED_PORT = 1;
+
+    private static final String HOST = "127.0.0.1";
+
     long cluster = 0xabc;
 
     final Map<Long, RemoteMember> members = new TreeMap<>();
@@ -46,8 +50,10 @@ final class FakeHttpCluster implements AutoCloseable {
     private final Map<String, Deque<Loss>> losses = new HashMap<>();
 
     boolean lockIsAlive;
-    private final Map<Long, List<HttpServer>> faces = new LinkedHashMap<>();
-    private final int net;
+    private final Map<Integer, Integer> peerPorts = new HashMap<>();
+    private final Map<Integer, Integer> clientPorts = new HashMap<>();
+    private final Map<Integer, HttpServer> serversByPort = new HashMap<>();
+    private final ClosedPorts closedPorts = new ClosedPorts();
     private long ids = 1;
     private long revision = 1;
     private String lock = "";
@@ -59,27 +65,27 @@ final class FakeHttpCluster implements AutoCloseable {
         ANSWER
     }
 
-    FakeHttpCluster(int net, int size) {
-        this.net = net;
-        for (int i = 1; i <= size; i++) {
-            start(i, 2379);
-        }
-    }
-
+    /** The peer URL of a node. A node that never started has its number as a port, like {@link #CLOSED_PORT}. */
     String peer(int number) {
-        return "http://127.3.%d.%d:2380".formatted(net, number);
+        return url(peerPorts.getOrDefault(number, number));
     }
 
-    /** A started member that serves clients on this port. */
-    void start(int number, int clientPort) {
-        var client = "http://127.3.%d.%d:%d".formatted(net, number, clientPort);
-        var member = new RemoteMember(ids++, "n" + number, List.of(peer(number)), List.of(client), false);
-        members.put(member.id(), member);
-        faces.put(
-                member.id(),
-                List.of(
-                        serve(number, 2380, this::peerSide),
-                        serve(number, clientPort, exchange -> clientSide(exchange, member))));
+    int clientPort(int number) {
+        return clientPorts.get(number);
+    }
+
+    private static String url(int port) {
+        return "http://" + HOST + ":" + port;
+    }
+
+    /** Starts a member, and returns its peer URL. */
+    synchronized String start(int number) {
+        long id = ids++;
+        peerPorts.put(number, serve(this::peerSide));
+        clientPorts.put(number, serve(exchange -> clientSide(exchange, id)));
+        var clientUrls = List.of(url(clientPort(number)));
+        members.put(id, new RemoteMember(id, "n" + number, List.of(peer(number)), clientUrls, false));
+        return peer(number);
     }
 
     /** An entry that was added and never ran. */
@@ -100,7 +106,12 @@ final class FakeHttpCluster implements AutoCloseable {
     }
 
     void kill(int number) {
-        faces.remove(named("n" + number).id()).forEach(face -> face.stop(0));
+        closePort(peerPorts.get(number));
+        closeClientPort(number);
+    }
+
+    void killAll() {
+        List.copyOf(serversByPort.keySet()).forEach(this::closePort);
     }
 
     /** Switches all of the member's URLs to HTTPS. */
@@ -112,15 +123,18 @@ final class FakeHttpCluster implements AutoCloseable {
         members.put(old.id(), new RemoteMember(old.id(), old.name(), List.of(peer), List.of(client), old.learner()));
     }
 
-    /** Closes one port of a member: 0 the peer port, 1 the client port. */
-    void close(int number, int side) {
-        faces.get(named("n" + number).id()).get(side).stop(0);
+    void closeClientPort(int number) {
+        closePort(clientPort(number));
     }
 
-    private HttpServer serve(int number, int port, com.sun.net.httpserver.HttpHandler handler) {
+    private void closePort(int port) {
+        serversByPort.remove(port).stop(0);
+        closedPorts.hold(port);
+    }
+
+    private int serve(com.sun.net.httpserver.HttpHandler handler) {
         try {
-            var address = new InetSocketAddress("127.3.%d.%d".formatted(net, number), port);
-            var server = HttpServer.create(address, 0);
+            var server = HttpServer.create(new InetSocketAddress(HOST, 0), 0);
             server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
             server.createContext("/", exchange -> {
                 if (!late.getAsBoolean()) {
@@ -128,7 +142,9 @@ final class FakeHttpCluster implements AutoCloseable {
                 }
             });
             server.start();
-            return server;
+            int port = server.getAddress().getPort();
+            serversByPort.put(port, server);
+            return port;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -146,7 +162,7 @@ final class FakeHttpCluster implements AutoCloseable {
                 : member;
     }
 
-    private synchronized void clientSide(HttpExchange exchange, RemoteMember self) throws IOException {
+    private synchronized void clientSide(HttpExchange exchange, long self) throws IOException {
         var path = exchange.getRequestURI().getPath();
         var body = Json.read(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         var loss = losses.getOrDefault(path, new ArrayDeque<>()).poll();
@@ -164,11 +180,11 @@ final class FakeHttpCluster implements AutoCloseable {
         }
     }
 
-    private Reply reply(String path, JsonNode body, RemoteMember self) {
+    private Reply reply(String path, JsonNode body, long self) {
         var answer = JsonNodeFactory.instance.objectNode();
         answer.putObject("header")
                 .put("cluster_id", "" + cluster)
-                .put("member_id", "" + self.id())
+                .put("member_id", "" + self)
                 .put("revision", "" + ++revision);
         return switch (path) {
             case "/v3/maintenance/status" ->
@@ -267,10 +283,10 @@ final class FakeHttpCluster implements AutoCloseable {
         return ok(answer);
     }
 
-    private String metrics(RemoteMember self) {
+    private String metrics(long self) {
         var text = new StringBuilder();
         for (var id : seenByOthers) {
-            text.append("etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n".formatted(self.id(), id));
+            text.append("etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n".formatted(self, id));
         }
         return text.toString();
     }
@@ -284,7 +300,8 @@ final class FakeHttpCluster implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        faces.values().forEach(list -> list.forEach(face -> face.stop(0)));
+    public void close() throws IOException {
+        serversByPort.values().forEach(server -> server.stop(0));
+        closedPorts.close();
     }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,31 +15,28 @@ import turtlelab.common.client.ClientCredentials;
 
 /** Tests that a dry run changes nothing and predicts what a real join does and prints. */
 class JoinDryRunTest {
-    private static final int NET = 8;
 
     private final FakeMemberSource source = new FakeMemberSource();
     private final RecordingClock clock = new RecordingClock();
     private final JoinJournal journal = new JoinJournal();
-    private FakeHttpCluster cluster = new FakeHttpCluster(NET, 0);
+
+    @AutoClose
+    private final FakeHttpCluster cluster = new FakeHttpCluster();
+
     private int clusterSize = JoinRequest.SIZE_FROM_DISCOVERY;
     private Optional<Long> stored = Optional.empty();
 
-    @AfterEach
-    void tearDown() {
-        cluster.close();
-    }
-
     private void bootstrap(int size) {
-        cluster = new FakeHttpCluster(NET, size);
         source.size = OptionalInt.of(size);
         for (int i = 1; i <= size; i++) {
-            source.with(cluster.peer(i));
+            source.with(cluster.start(i));
         }
     }
 
     private JoinResult join(int number, String name, JoinStrategy strategy, boolean dry) throws InterruptedException {
         var urls = List.of(cluster.peer(number));
-        var limits = new JoinRequest.Limits(clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2));
+        var limits = new JoinRequest.Limits(
+                clusterSize, FakeHttpCluster.CLOSED_PORT, Duration.ofSeconds(30), Duration.ofSeconds(2));
         var request = new JoinRequest(
                 new JoinRequest.LocalNode(name, urls, stored.isEmpty(), stored),
                 new JoinRequest.Options(strategy, true, dry),

@@ -2,41 +2,45 @@ package turtlelab.common.membership.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.RecordingClock;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.membership.join.JoinResult.Kind;
+import turtlelab.common.tls.TestCa;
 
 /** One test for each case that elastic-etcd handled incorrectly. */
 class JoinerTest {
-    private static final int NET = 7;
-    private static final int OTHER_NET = 17;
 
     private final FakeMemberSource source = new FakeMemberSource();
     private final RecordingClock clock = new RecordingClock();
     private final JoinJournal journal = new JoinJournal();
-    private FakeHttpCluster cluster = new FakeHttpCluster(NET, 0);
+
+    @AutoClose
+    private final FakeHttpCluster cluster = new FakeHttpCluster();
+
+    /** The port that the joiner tries when a member publishes no client URL. */
+    private int defaultClientPort = FakeHttpCluster.CLOSED_PORT;
+
     private int clusterSize = JoinRequest.SIZE_FROM_DISCOVERY;
     private boolean fresh = true;
     private Optional<Long> stored = Optional.empty();
 
-    @AfterEach
-    void tearDown() {
-        cluster.close();
-    }
-
     private void bootstrap(int size) {
-        cluster = new FakeHttpCluster(NET, size);
         source.size = OptionalInt.of(size);
         for (int i = 1; i <= size; i++) {
-            source.with(cluster.peer(i));
+            source.with(cluster.start(i));
         }
     }
 
@@ -48,7 +52,7 @@ class JoinerTest {
         var request = new JoinRequest(
                 new JoinRequest.LocalNode(name, List.of(cluster.peer(number)), fresh, stored),
                 new JoinRequest.Options(strategy, true, false),
-                new JoinRequest.Limits(clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2)),
+                new JoinRequest.Limits(clusterSize, defaultClientPort, Duration.ofSeconds(30), Duration.ofSeconds(2)),
                 ClientCredentials.NONE);
         return new Joiner(source, request, clock, journal).run();
     }
@@ -110,7 +114,7 @@ class JoinerTest {
     @Test
     void aNodeWithDataResumesWhileAllOthersAreDown() throws InterruptedException {
         bootstrap(3);
-        cluster.close();
+        cluster.killAll();
         fresh = false;
         assertThat(join(1, JoinStrategy.REPLACE)).isEqualTo(new JoinResult.Resume());
         fresh = true;
@@ -241,8 +245,8 @@ class JoinerTest {
     @Test
     void aMemberOnAnotherClientPortIsNotDead() throws InterruptedException {
         bootstrap(2);
-        cluster.start(3, 4001);
-        source.with(cluster.peer(3));
+        defaultClientPort = cluster.clientPort(1);
+        source.with(cluster.start(3));
         source.size = OptionalInt.of(3);
         assertThat(refused(join(4, JoinStrategy.REPLACE), Kind.FULL)).contains("no dead member");
     }
@@ -250,7 +254,7 @@ class JoinerTest {
     @Test
     void aMemberThatOnlyPeersReachIsNotDead() throws InterruptedException {
         bootstrap(3);
-        cluster.close(3, 1);
+        cluster.closeClientPort(3);
         assertThat(refused(join(4, JoinStrategy.PRUNE), Kind.FULL)).contains("full with 3");
         assertThat(cluster.changes).isEmpty();
     }
@@ -267,12 +271,22 @@ class JoinerTest {
 
     /** Peer TLS alone does not prevent a join. */
     @Test
-    void aClusterWithCertificatesAmongItsMembersIsFoundAtItsClientPort() throws InterruptedException {
+    void aClusterWithCertificatesAmongItsMembersIsFoundAtItsClientPort(@TempDir Path folder) throws Exception {
         bootstrap(2);
         source.size = OptionalInt.of(3);
         source.listed.clear();
-        source.with("https://127.3.7.1:2380").with("https://127.3.7.2:2380");
-        assertThat(joined(join(3, JoinStrategy.ADD)).initialCluster()).contains("n1=", "n2=", "n3=");
+        defaultClientPort = cluster.clientPort(1);
+        var peerPort = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var tls = new TestCa(folder).issue("peer", "127.0.0.1").read();
+        peerPort.setHttpsConfigurator(new HttpsConfigurator(tls.context()));
+        peerPort.start();
+        try {
+            var url = "https://127.0.0.1:" + peerPort.getAddress().getPort();
+            source.with(url).with(url);
+            assertThat(joined(join(3, JoinStrategy.ADD)).initialCluster()).contains("n1=", "n2=", "n3=");
+        } finally {
+            peerPort.stop(0);
+        }
     }
 
     @Test
@@ -305,7 +319,7 @@ class JoinerTest {
     void aLoopbackPeerUrlIsRefused() throws InterruptedException {
         bootstrap(3);
         clusterSize = 7;
-        cluster.addUnstarted("http://10.9.9.9:2380");
+        cluster.addUnstarted("tcp://10.9.9.9:2380"); // the joiner would dial an HTTP URL
         assertThat(refused(join(4, JoinStrategy.REPLACE), Kind.USAGE))
                 .contains(cluster.peer(4) + " to members on other hosts")
                 .contains("set --initial-advertise-peer-urls to a routable address");
@@ -337,12 +351,11 @@ class JoinerTest {
     }
 
     @Test
-    void aSourceThatListsTwoClustersIsRefused() throws InterruptedException {
+    void aSourceThatListsTwoClustersIsRefused() throws Exception {
         bootstrap(3);
-        try (var other = new FakeHttpCluster(OTHER_NET, 0)) {
+        try (var other = new FakeHttpCluster()) {
             other.cluster = 0xdef;
-            other.start(1, 2379);
-            source.with(other.peer(1));
+            source.with(other.start(1));
             assertThat(refused(join(4, JoinStrategy.ADD), Kind.USAGE)).contains("2 clusters (abc, def)");
         }
     }

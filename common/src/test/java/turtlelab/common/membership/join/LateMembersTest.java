@@ -6,8 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,23 +16,21 @@ import turtlelab.common.client.ClientCredentials;
 /** Tests that members which cannot respond to a joining node yet are not treated as dead. */
 @Execution(ExecutionMode.CONCURRENT)
 class LateMembersTest {
-    private static final AtomicInteger NETS = new AtomicInteger(100);
 
-    private final int net = NETS.getAndIncrement();
     private final FakeMemberSource source = new FakeMemberSource();
     private final RecordingClock clock = new RecordingClock();
-    private FakeHttpCluster cluster = new FakeHttpCluster(net, 0);
+
+    @AutoClose
+    private final FakeHttpCluster cluster = new FakeHttpCluster();
+
+    /** The port that the joiner tries when a member publishes no client URL. */
+    private int defaultClientPort = FakeHttpCluster.CLOSED_PORT;
+
     private Duration probe = Duration.ofSeconds(2);
 
-    @AfterEach
-    void tearDown() {
-        cluster.close();
-    }
-
     private void bootstrap(int size) {
-        cluster = new FakeHttpCluster(net, size);
         for (int i = 1; i <= size; i++) {
-            source.with(cluster.peer(i));
+            source.with(cluster.start(i));
         }
     }
 
@@ -42,7 +39,7 @@ class LateMembersTest {
         var request = new JoinRequest(
                 new JoinRequest.LocalNode("n" + number, own, true, Optional.empty()),
                 new JoinRequest.Options(JoinStrategy.ADD, true, false),
-                new JoinRequest.Limits(JoinRequest.ANY_SIZE, 2379, Duration.ofSeconds(30), probe),
+                new JoinRequest.Limits(JoinRequest.ANY_SIZE, defaultClientPort, Duration.ofSeconds(30), probe),
                 ClientCredentials.NONE);
         return new Joiner(source, request, clock, new JoinJournal()).run();
     }
@@ -55,6 +52,7 @@ class LateMembersTest {
 
     private void silent() {
         probe = Duration.ofMillis(100);
+        defaultClientPort = cluster.clientPort(1);
         cluster.late = () -> true;
     }
 
@@ -87,7 +85,7 @@ class LateMembersTest {
     void aMemberWithAClosedPortIsNotAwaited() throws InterruptedException {
         bootstrap(3);
         source.listed.removeLast();
-        cluster.close();
+        cluster.killAll();
         assertThat(join(4)).isInstanceOf(JoinResult.Bootstrap.class);
         assertThat(clock.pauses).isEmpty();
     }
@@ -118,9 +116,7 @@ class LateMembersTest {
 
     @Test
     void aClusterThatHasJustStartedIsNotBootstrappedAgain() throws InterruptedException {
-        cluster.start(1, 4001);
-        cluster.start(2, 4001);
-        source.with(cluster.peer(1)).with(cluster.peer(2));
+        source.with(cluster.start(1)).with(cluster.start(2));
         cluster.starting = () -> clock.nanos() < Duration.ofSeconds(3).toNanos();
         assertThat(join(3)).isInstanceOf(JoinResult.Join.class);
     }
@@ -132,6 +128,7 @@ class LateMembersTest {
         source.size = OptionalInt.empty();
         cluster.leaderless = () -> true;
         cluster.starting = () -> true;
+        defaultClientPort = cluster.clientPort(1);
         assertThat(join(2)).isInstanceOf(JoinResult.Bootstrap.class);
         assertThat(clock.pauses).isEmpty();
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,18 +19,15 @@ import turtlelab.common.membership.join.FakeHttpCluster.Loss;
 class LostCallsTest {
     private final FakeMemberSource source = new FakeMemberSource();
     private final RecordingClock clock = new RecordingClock();
-    private final FakeHttpCluster cluster = new FakeHttpCluster(19, 3);
+
+    @AutoClose
+    private final FakeHttpCluster cluster = new FakeHttpCluster();
 
     @BeforeEach
     void theFirstHasDied() {
         source.size = OptionalInt.of(3);
-        source.with(cluster.peer(1)).with(cluster.peer(2)).with(cluster.peer(3));
+        source.with(cluster.start(1)).with(cluster.start(2)).with(cluster.start(3));
         cluster.kill(1);
-    }
-
-    @AfterEach
-    void tearDown() {
-        cluster.close();
     }
 
     @ParameterizedTest
@@ -88,7 +85,8 @@ class LostCallsTest {
 
     private JoinResult join(JoinRequest.LocalNode localNode) throws InterruptedException {
         var options = new JoinRequest.Options(JoinStrategy.REPLACE, true, false);
-        var limits = new JoinRequest.Limits(3, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2));
+        var limits =
+                new JoinRequest.Limits(3, FakeHttpCluster.CLOSED_PORT, Duration.ofSeconds(30), Duration.ofSeconds(2));
         return new Joiner(
                         source,
                         new JoinRequest(localNode, options, limits, ClientCredentials.NONE),

@@ -34,12 +34,12 @@ class ClassServerTest {
     @BeforeEach
     void start() throws IOException {
         int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.2.81.1"))) {
+        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             port = free.getLocalPort();
         }
-        origin = "http://127.2.81.1:" + port;
+        origin = "http://127.0.0.1:" + port;
         server = new ClassServer(
-                new InetSocketAddress("127.2.81.1", port),
+                new InetSocketAddress("127.0.0.1", port),
                 Optional.empty(),
                 Optional.of(URI.create(PUBLIC)),
                 "K7M-2QX",

@@ -29,8 +29,8 @@ import turtlelab.drivers.exec.ShellCommand;
 
 /** Tests against an in-memory cloud and a fake ssh that records its arguments. */
 class CloudDriverIT {
-    private static final NodeSpec ONE = new NodeSpec("etcd-1", "127.2.77.1", "10.9.0.11");
-    private static final NodeSpec TWO = new NodeSpec("etcd-2", "127.2.77.2", "10.9.0.12");
+    private static final NodeSpec ONE = new NodeSpec("etcd-1", "127.0.0.11", "10.9.0.11");
+    private static final NodeSpec TWO = new NodeSpec("etcd-2", "127.0.0.12", "10.9.0.12");
     private static final Instant START = Instant.parse("2026-11-26T22:30:00Z");
 
     @TempDir
@@ -45,7 +45,7 @@ class CloudDriverIT {
 
     @BeforeEach
     void open() throws IOException {
-        cloud = new FakeEc2("127.2.77.9", time);
+        cloud = new FakeEc2(time);
         try (var script = CloudDriverIT.class.getResourceAsStream("ssh")) {
             Files.copy(script, bin.resolve("ssh"));
         }
@@ -224,7 +224,7 @@ class CloudDriverIT {
 
     @Test
     void aRejectedLaunchIsNotAwaited() {
-        assertFails(new NodeSpec("etcd-1", "127.2.77.1", "10.9.0.2")).hasMessageContaining("reserved");
+        assertFails(new NodeSpec("etcd-1", "127.0.0.11", "10.9.0.2")).hasMessageContaining("reserved");
         driver().destroy(List.of(ONE));
         assertThat(time.pauses).isEmpty();
     }

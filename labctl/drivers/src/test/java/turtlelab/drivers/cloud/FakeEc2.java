@@ -41,9 +41,9 @@ final class FakeEc2 implements AutoCloseable {
 
     private record Reply(int status, String body) {}
 
-    FakeEc2(String address, Clock time) throws IOException {
+    FakeEc2(Clock time) throws IOException {
         this.time = time;
-        server = HttpServer.create(new InetSocketAddress(address, 0), 0);
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", this::handle);
         server.start();
     }

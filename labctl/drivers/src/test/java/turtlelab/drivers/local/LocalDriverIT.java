@@ -1,6 +1,7 @@
 package turtlelab.drivers.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import turtlelab.drivers.exec.ShellCommand;
 /** Tests with real processes: a shell that prints and then waits. */
 class LocalDriverIT {
 
-    private static final NodeSpec TURTLE = new NodeSpec("turtle1", "127.2.2.2", "127.2.2.2");
+    private static final NodeSpec TURTLE = new NodeSpec("turtle1", "127.0.0.12", "127.0.0.12");
 
     @TempDir
     Path state;

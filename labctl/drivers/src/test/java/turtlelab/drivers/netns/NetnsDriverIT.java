@@ -14,7 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.FixedAddressLock;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -23,10 +25,11 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 
 /** Tests with real namespaces, on a subnet that no lab uses. */
+@ExtendWith(FixedAddressLock.class)
 class NetnsDriverIT {
 
-    private static final NodeSpec ONE = new NodeSpec("turtle1", "127.2.31.2", "10.231.7.2");
-    private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.31.3", "10.231.7.3");
+    private static final NodeSpec ONE = new NodeSpec("turtle1", "127.0.0.12", "10.231.7.2");
+    private static final NodeSpec TWO = new NodeSpec("turtle2", "127.0.0.13", "10.231.7.3");
 
     @TempDir
     Path state;
@@ -64,6 +67,13 @@ class NetnsDriverIT {
                 .toList();
     }
 
+    /** The names of one lab's namespaces. Other labs may create and remove theirs during a test. */
+    private List<String> namespacesOf(Path lab) throws IOException {
+        var names = Files.readAllLines(lab.resolve("namespaces"));
+        assertThat(namespaces()).contains(names);
+        return names;
+    }
+
     private String namespaces() {
         return here.expect(ShellCommand.of("ip", "netns", "list"));
     }
@@ -94,29 +104,29 @@ class NetnsDriverIT {
     }
 
     @Test
-    void removingTheLastNodeRemovesTheNetworkAndItsProcesses() throws SocketException {
-        var before = namespaces();
+    void removingTheLastNodeRemovesTheNetworkAndItsProcesses() throws IOException {
         create(ONE, TWO);
+        var own = namespacesOf(state);
         driver.launch(ONE, ShellCommand.of("sleep", "600"));
         driver.destroy(List.of(TWO));
         assertThat(linksOnTheLan()).hasSize(1);
         new NetnsDriver(state).destroy(List.of(ONE));
         assertThat(linksOnTheLan()).isEmpty();
-        assertThat(namespaces()).isEqualTo(before);
+        assertThat(namespaces()).doesNotContain(own);
         assertThat(driver.process(ONE)).isEmpty();
         assertThat(state).isEmptyDirectory();
     }
 
     @Test
     void aLabWhoseFolderWasMovedIsFoundAndRemoved(@TempDir Path home) throws IOException {
-        var before = namespaces();
         var old = home.resolve("old");
         new NetnsDriver(old).create(List.of(ONE, TWO), _ -> {});
+        var own = namespacesOf(old);
         var moved = new NetnsDriver(Files.move(old, home.resolve("new")));
         assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr"))).contains("10.231.7.2/24");
         moved.destroy(List.of(ONE, TWO));
         assertThat(linksOnTheLan()).isEmpty();
-        assertThat(namespaces()).isEqualTo(before);
+        assertThat(namespaces()).doesNotContain(own);
     }
 
     @Test
@@ -124,7 +134,7 @@ class NetnsDriverIT {
         var place = home.resolve("here");
         new NetnsDriver(place).create(List.of(ONE), _ -> {});
         var moved = new NetnsDriver(Files.move(place, home.resolve("there")));
-        var other = new NodeSpec(ONE.name(), "127.2.32.2", "10.231.8.2");
+        var other = new NodeSpec(ONE.name(), "127.0.0.12", "10.231.8.2");
         var second = new NetnsDriver(place);
         try {
             second.create(List.of(other), _ -> {});
@@ -158,7 +168,7 @@ class NetnsDriverIT {
 
     @Test
     void nodesMustBeOnOneNetwork() {
-        var far = new NodeSpec("turtle3", "127.2.31.4", "10.231.8.4");
+        var far = new NodeSpec("turtle3", "127.0.0.14", "10.231.8.4");
         assertThatThrownBy(() -> create(ONE, far))
                 .hasMessageContaining("turtle3: vm address 10.231.8.4 is not on the network");
     }

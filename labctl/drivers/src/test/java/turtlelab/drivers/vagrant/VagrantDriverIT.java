@@ -20,7 +20,7 @@ import turtlelab.drivers.machine.SystemdUnit;
 /** Tests that need no machine; {@code .ci/nspawn} and {@code .ci/vm} create real ones. */
 class VagrantDriverIT {
 
-    private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.32.3", "10.232.7.3");
+    private static final NodeSpec TWO = new NodeSpec("turtle2", "127.0.0.13", "10.232.7.3");
     private static final String STAT = "417 (java) T 1 417 417 0 -1 4194560" + " 7".repeat(13);
     private static final String CONFIG = """
             Host turtle1

@@ -32,7 +32,7 @@ import turtlelab.drivers.machine.UnitStartException;
 /** Tests of machine failures and their error messages, with a fake vagrant and ssh. */
 class VagrantFailureIT {
 
-    private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.32.3", "10.232.7.3");
+    private static final NodeSpec TWO = new NodeSpec("turtle2", "127.0.0.13", "10.232.7.3");
     private static final ShellCommand DAEMON = ShellCommand.of("turtled").with(Map.of("TURTLED_HEAP", "512m"));
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -180,10 +180,10 @@ class VagrantFailureIT {
 
     @Test
     void aMachineThatIsOffHidesNoOther() throws IOException {
-        assertThatThrownBy(() -> open().sshArgs(new NodeSpec("turtle1", "127.2.32.2", "10.232.7.2")))
+        assertThatThrownBy(() -> open().sshArgs(new NodeSpec("turtle1", "127.0.0.12", "10.232.7.2")))
                 .isInstanceOf(MachineLostException.class)
                 .hasMessageContaining("the machine turtle1 does not run");
-        for (var node : List.of(TWO, new NodeSpec("turtle3", "127.2.32.4", "10.232.7.4"), TWO)) {
+        for (var node : List.of(TWO, new NodeSpec("turtle3", "127.0.0.14", "10.232.7.4"), TWO)) {
             assertThat(open().sshArgs(node)).contains(node.name());
         }
         assertThat(calls()).hasSize(3);

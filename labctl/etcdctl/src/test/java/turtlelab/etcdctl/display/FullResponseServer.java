@@ -27,7 +27,7 @@ import turtlelab.common.base.TestTimeouts;
 /** A fake member that returns a fixed response to each call, with every field set. */
 final class FullResponseServer implements AutoCloseable {
 
-    private static final String HOST = "127.9.2.3";
+    private static final String HOST = "127.0.0.1";
     private static final int MAX_DEPTH = 4;
 
     /** Invalid UTF-8 that also looks like a printf format. */

@@ -38,7 +38,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 /** A member that takes a second for the first request of a client, and 3 ms for every other. */
 class EndpointHealthTest {
 
-    private static final String HOST = "127.9.2.6";
+    private static final String HOST = "127.0.0.1";
     private static final GrpcTimeouts TIMEOUT = GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20));
 
     private final RecordingClock time = new RecordingClock();

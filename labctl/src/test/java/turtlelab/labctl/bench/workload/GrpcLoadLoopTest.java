@@ -27,7 +27,7 @@ class GrpcLoadLoopTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.2.12.1", 0))
+        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(new EveryThirdPutFails())
                 .build()
                 .start();
@@ -52,7 +52,7 @@ class GrpcLoadLoopTest {
 
     @Test
     void onlyAcknowledgedCallsCountAndErrorsAreCountedApart() throws InterruptedException {
-        var url = "http://127.2.12.1:" + server.getPort();
+        var url = "http://127.0.0.1:" + server.getPort();
         try (var connections = BenchConnections.open(new BenchTargets(List.of(url), Tls.NONE), 2)) {
             var loop = new GrpcLoadLoop(UnaryLoad.Put.of(4), connections, Duration.ofSeconds(60));
             var bound = new GrpcLoadLoop.Bound(Duration.ofMinutes(2), 30);

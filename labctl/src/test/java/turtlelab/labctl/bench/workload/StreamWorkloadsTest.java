@@ -38,7 +38,7 @@ class StreamWorkloadsTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.2.12.2", 0))
+        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(new NotifyingKv())
                 .addService(new Watch())
                 .addService(new Lease())
@@ -69,7 +69,7 @@ class StreamWorkloadsTest {
     }
 
     private BenchTargets urls() {
-        return new BenchTargets(List.of("http://127.2.12.2:" + server.getPort()), Tls.NONE);
+        return new BenchTargets(List.of("http://127.0.0.1:" + server.getPort()), Tls.NONE);
     }
 
     private final class NotifyingKv extends KVImplBase {

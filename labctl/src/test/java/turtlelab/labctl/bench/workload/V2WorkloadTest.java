@@ -27,7 +27,7 @@ class V2WorkloadTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.2.12.3", 0), 0);
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/v2/keys/bench/", this::respond);
         server.start();
     }
@@ -84,7 +84,7 @@ class V2WorkloadTest {
     }
 
     private LoadResult run(boolean writing, Duration length) throws InterruptedException {
-        var url = "http://127.2.12.3:" + server.getAddress().getPort();
+        var url = "http://127.0.0.1:" + server.getAddress().getPort();
         return new V2Workload(8, writing).run(new BenchTargets(List.of(url), Tls.NONE), length);
     }
 

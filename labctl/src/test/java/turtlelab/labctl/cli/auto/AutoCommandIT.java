@@ -2,7 +2,6 @@ package turtlelab.labctl.cli.auto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,14 +14,17 @@ import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
 /** Tests of the commands against a real etcd, where no reconciler runs and keys stay as written. */
 @NeedsEtcd
 class AutoCommandIT {
-    private static final String URL = "http://127.2.61.1:2379";
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
+    private static final String URL = "http://" + NETWORK.address(1) + ":2379";
 
     @TempDir
     static Path folder;
@@ -32,7 +34,7 @@ class AutoCommandIT {
 
     @BeforeAll
     static void begin() throws Exception {
-        etcd = ServerProcess.startEtcd(folder, "h1", "127.2.61.1", "--initial-cluster=h1=" + peer(1));
+        etcd = ServerProcess.startEtcd(folder, "h1", NETWORK.address(1), "--initial-cluster=h1=" + peer(1));
         etcd.awaitHealthy(URL);
         keys = new RemoteKeySpace(new GatewayCluster(List.of(URL), Duration.ofSeconds(5)));
         keys.put(AutoClusterKeys.NOMINATED + "h1", peer(1), 0);
@@ -53,7 +55,7 @@ class AutoCommandIT {
     }
 
     private static String peer(int number) {
-        return "http://127.2.61." + number + ":2380";
+        return "http://" + NETWORK.address(number) + ":2380";
     }
 
     private static LabctlRun auto(String... args) {
@@ -71,7 +73,7 @@ class AutoCommandIT {
         var status = auto("status");
         assertThat(status.exitCode()).isEqualTo(5);
         assertThat(status.out())
-                .containsPattern("h1 +member +[0-9a-f]+ +http://127.2.61.1:2380 +- +0")
+                .containsPattern("h1 +member +[0-9a-f]+ +" + peer(1) + " +- +0")
                 .containsPattern("h2 +volunteer +- ")
                 .containsPattern("h3 +penalised .* 2")
                 .containsPattern("h4 +client +- +- ");
@@ -148,20 +150,21 @@ class AutoCommandIT {
 
     @Test
     void withoutEndpointsTheCurrentLabIsUsed(@TempDir Path raised) throws Exception {
-        var turtle = "{ name: turtle1, local: 127.2.63.2, vm: 10.0.0.2 }";
-        Files.writeString(raised.resolve("lab.yaml"), "driver: recording\nengine: etcd\nnodes:\n  - " + turtle + "\n");
+        var labNetwork = TestNetwork.allocate();
+        TestLabs.writeFile(raised, labNetwork, 1);
         try (var driver = new RecordingDriver()) {
             assertThat(LabctlRun.labctl(raised, driver, "up").exitCode()).isZero();
             LabctlRun.labctl(raised, driver, "kill", "turtle1");
             assertThat(LabctlRun.labctl(raised, driver, "auto", "status").err())
-                    .contains("http://127.2.63.2:2379: connection refused");
+                    .contains("http://" + labNetwork.address(2) + ":2379: connection refused");
         }
     }
 
     @Test
     void anUnreachableClusterIsReported() {
         try (var driver = new RecordingDriver()) {
-            var labctlRun = LabctlRun.labctl(folder, driver, "auto", "status", "--endpoints=127.2.61.9:1");
+            var labctlRun =
+                    LabctlRun.labctl(folder, driver, "auto", "status", "--endpoints=" + NETWORK.address(9) + ":1");
             assertThat(labctlRun.exitCode()).isEqualTo(4);
             assertThat(labctlRun.err()).contains("connection refused; name a running member");
             var few = LabctlRun.labctl(folder, driver, "auto", "demo", "--hosts=1");

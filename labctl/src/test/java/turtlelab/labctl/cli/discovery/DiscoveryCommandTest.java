@@ -34,7 +34,7 @@ class DiscoveryCommandTest {
     void open() {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service = DiscoveryServer.open(
-                new InetSocketAddress("127.2.78.1", 0),
+                new InetSocketAddress("127.0.0.1", 0),
                 "",
                 new DiscoveryTokenStore(settings, Clock.SYSTEM),
                 DiscoveryServer.Faults.NONE,
@@ -91,10 +91,10 @@ class DiscoveryCommandTest {
 
     @Test
     void anUnreachableServiceIsNamedWithTheFix() {
-        var made = discovery("new", "--server", "127.2.78.1:1");
+        var made = discovery("new", "--server", "127.0.0.1:1");
         assertThat(made.exitCode()).isEqualTo(4);
-        assertThat(made.err()).contains("127.2.78.1:1 (connection refused)", "discovery serve");
-        assertThat(discovery("show", "http://127.2.78.1:1/t").exitCode()).isEqualTo(4);
+        assertThat(made.err()).contains("127.0.0.1:1 (connection refused)", "discovery serve");
+        assertThat(discovery("show", "http://127.0.0.1:1/t").exitCode()).isEqualTo(4);
     }
 
     @ParameterizedTest

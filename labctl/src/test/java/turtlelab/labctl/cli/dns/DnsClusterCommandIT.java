@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Record;
 import turtlelab.common.base.Clock;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsFaults;
 import turtlelab.labctl.dns.server.DnsServer;
@@ -33,25 +35,26 @@ class DnsClusterCommandIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
     private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private DnsServer server;
 
     @BeforeEach
     void open() throws IOException {
-        TestLabs.writeFile(folder, 83, 3);
+        TestLabs.writeFile(folder, network, 3);
         serve(DnsFaults.NONE);
     }
 
     private void serve(DnsFaults dnsFaults) {
-        var address = new InetSocketAddress("127.2.83.1", 0);
+        var address = new InetSocketAddress(network.address(1), 0);
         server = DnsServer.open(address, zone, dnsFaults, Clock.SYSTEM);
     }
 
     /** The second node's own resolver is an hour behind. */
     private void serveStaleRecordsToTheSecond() {
         server.close();
-        var ages = Map.of("127.2.83.3", Duration.ofHours(1));
+        var ages = Map.of(network.address(3), Duration.ofHours(1));
         serve(new DnsFaults(Duration.ZERO, ages, 0, Duration.ZERO));
     }
 
@@ -68,13 +71,13 @@ class DnsClusterCommandIT {
     }
 
     private String at() {
-        return "127.2.83.1:" + server.address().getPort();
+        return network.address(1) + ":" + server.address().getPort();
     }
 
     /** Excludes the zone's apex records. */
     private List<Record> published() {
         return zone.records(Duration.ZERO).stream()
-                .filter(it -> it.rdataToString().contains("127.2.83") || isService(it))
+                .filter(it -> it.rdataToString().contains(network.prefix()) || isService(it))
                 .toList();
     }
 
@@ -92,7 +95,8 @@ class DnsClusterCommandIT {
         assertThat(made.exitCode()).as(made.err()).isZero();
         assertThat(made.out().lines())
                 .hasSize(3)
-                .allMatch(it -> it.matches("etcd-[0-9a-f]{32} http://127[.]2[.]83[.][234]:2379"));
+                .allMatch(it ->
+                        it.matches("etcd-[0-9a-f]{32} http://" + Pattern.quote(network.prefix()) + "[.][234]:2379"));
         assertThat(published()).hasSize(9);
         assertThat(driver.running()).hasSize(3);
         var second = create();
@@ -162,7 +166,7 @@ class DnsClusterCommandIT {
     @Test
     void staleRecordsAreRefusedAtOnceWithTheFix() {
         var gone = "etcd-0123456789abcdef0123456789abcdef";
-        zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of(gone, "127.2.83.9"));
+        zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of(gone, network.address(9)));
         var made = create();
         assertThat(made.exitCode()).isEqualTo(2);
         assertThat(made.err())
@@ -178,7 +182,7 @@ class DnsClusterCommandIT {
 
     @Test
     void manuallyPublishedRecordsAreNotRemoved() {
-        zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of("mine", "127.2.83.9"));
+        zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of("mine", network.address(9)));
         assertThat(create().err()).contains("`labctl dns rm mine --server " + at());
         LabctlRun.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
         assertThat(published()).hasSize(3);
@@ -186,8 +190,8 @@ class DnsClusterCommandIT {
 
     @Test
     void theDomainOfARunningClusterCannotBeReused() throws IOException {
-        zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of("mine", "127.2.83.9"));
-        try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral("127.2.83.9"))) {
+        zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of("mine", network.address(9)));
+        try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral(network.address(9)))) {
             assertThat(create().err()).contains("choose another --domain");
         }
     }

@@ -32,8 +32,8 @@ class DnsCommandTest {
     void open() {
         var time = Clock.SYSTEM;
         var zone = new DnsZone(NodeRecords.name("lab.test"), 1, time);
-        server = DnsServer.open(new InetSocketAddress("127.2.79.1", 0), zone, DnsFaults.NONE, time);
-        at = "127.2.79.1:" + server.address().getPort();
+        server = DnsServer.open(new InetSocketAddress("127.0.0.1", 0), zone, DnsFaults.NONE, time);
+        at = "127.0.0.1:" + server.address().getPort();
     }
 
     @AfterEach
@@ -51,13 +51,13 @@ class DnsCommandTest {
 
     @Test
     void aNodeIsPublishedWaitedForAndTakenAway() {
-        var added = dns("add", "turtle1", "127.2.79.11", "--server", at);
+        var added = dns("add", "turtle1", "127.0.0.11", "--server", at);
         assertThat(added.exitCode()).as(added.err()).isZero();
-        assertThat(dns("add", "turtle1", "127.2.79.11", "--server", at).exitCode())
+        assertThat(dns("add", "turtle1", "127.0.0.11", "--server", at).exitCode())
                 .isZero();
         assertThat(dns("records", "--server", at).out().lines())
                 .containsExactly(
-                        "turtle1.lab.test. 5 IN A 127.2.79.11",
+                        "turtle1.lab.test. 5 IN A 127.0.0.11",
                         "_etcd-client._tcp.lab.test. 5 IN SRV 0 0 2379 turtle1.lab.test.",
                         "_etcd-server._tcp.lab.test. 5 IN SRV 0 0 2380 turtle1.lab.test.");
         assertThat(dns("records", "--json", "--server", at).out())
@@ -75,7 +75,7 @@ class DnsCommandTest {
 
     @Test
     void whatIsMissingAtTheEndOfAWaitIsNamed() {
-        dns("add", "turtle1", "127.2.79.11", "--server", at);
+        dns("add", "turtle1", "127.0.0.11", "--server", at);
         var waited = dns("wait", "--expect=2", "--timeout=1", "--interval=1", "--server", at);
         assertThat(waited.exitCode()).isEqualTo(4);
         assertThat(waited.err()).contains("1 of 2");
@@ -83,7 +83,7 @@ class DnsCommandTest {
 
     @Test
     void aNodeThatDoesNotAnswerIsAProblemOfTheDomain() {
-        dns("add", "turtle1", "127.2.79.11", "--server", at);
+        dns("add", "turtle1", "127.0.0.1", "--peer-port=1", "--server", at);
         var checked = dns("check", "--server", at);
         assertThat(checked.exitCode()).isEqualTo(7);
         assertThat(checked.out()).contains("problem", "turtle1");
@@ -101,10 +101,10 @@ class DnsCommandTest {
     void aNameServerOutOfReachIsNamed() {
         for (var args : new String[] {"records", "add n1 127.0.0.1", "rm n1"}) {
             var line = new ArrayList<>(List.of(args.split(" ", -1)));
-            line.addAll(List.of("--server", "127.2.79.1:1"));
+            line.addAll(List.of("--server", "127.0.0.1:1"));
             var labctlRun = dns(line.toArray(String[]::new));
             assertThat(labctlRun.exitCode()).as(args + ": " + labctlRun.err()).isEqualTo(4);
-            assertThat(labctlRun.err()).contains("127.2.79.1:1");
+            assertThat(labctlRun.err()).contains("127.0.0.1:1");
         }
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Record;
 import turtlelab.common.base.Clock;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsFaults;
 import turtlelab.labctl.dns.server.DnsServer;
@@ -33,6 +34,7 @@ class DnsSyncCommandIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
     private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private final Queue<Runnable> events = new ArrayDeque<>();
@@ -40,7 +42,7 @@ class DnsSyncCommandIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 84, 3);
+        TestLabs.writeFile(folder, network, 3);
         assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
         open(0);
     }
@@ -52,7 +54,7 @@ class DnsSyncCommandIT {
     }
 
     private void open(int port) {
-        var address = new InetSocketAddress("127.2.84.1", port);
+        var address = new InetSocketAddress(network.address(1), port);
         server = DnsServer.open(address, zone, DnsFaults.NONE, Clock.SYSTEM);
     }
 
@@ -76,7 +78,7 @@ class DnsSyncCommandIT {
     }
 
     private LabctlRun watch() {
-        var at = "127.2.84.1:" + server.address().getPort();
+        var at = network.address(1) + ":" + server.address().getPort();
         var words = new String[] {"dns", "sync", "--watch", "--server", at};
         return LabctlRun.labctl(folder, driver, new ScriptedClock(), words);
     }
@@ -109,7 +111,7 @@ class DnsSyncCommandIT {
         assertThat(events).isEmpty();
         assertThat(watched.exitCode()).isEqualTo(130);
         assertThat(watched.err().lines()).hasSize(1);
-        assertThat(watched.err()).contains("127.2.84.1:" + port).endsWith("; trying again\n");
+        assertThat(watched.err()).contains(network.address(1) + ":" + port).endsWith("; trying again\n");
     }
 
     @Test

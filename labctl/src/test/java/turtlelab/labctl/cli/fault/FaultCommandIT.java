@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -17,11 +18,12 @@ class FaultCommandIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 7, 3);
+        TestLabs.writeFile(folder, network, 3);
         assertThat(labctl("up").exitCode()).isZero();
     }
 
@@ -103,7 +105,7 @@ class FaultCommandIT {
     @Test
     void allDamagedMembersGoBeforeOneIsAddedWhichAClusterWithDeadOnesRefuses() throws IOException {
         labctl("down");
-        TestLabs.writeFile(folder, 7, 5);
+        TestLabs.writeFile(folder, network, 5);
         labctl("up");
         labctl("fault add wipe turtle2,turtle3");
         driver.acts.clear();

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -45,12 +46,14 @@ class LessonCommandIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void write() throws IOException {
-        TestLabs.writeFile(folder, 143, 3);
+        TestLabs.writeFile(folder, network, 3);
         write("course/01-small", RULES);
     }
 
@@ -78,7 +81,7 @@ class LessonCommandIT {
     void aLearnerIsLedFromStepToStepAndOnToTheNextLesson() throws IOException {
         write("course/02-other", RULES.replace("Small", "Other"));
         assertThat(done("lesson start course"))
-                .contains("Goal: You can.", "Kill http://127.2.143.4:2379.", "2) soon")
+                .contains("Goal: You can.", "Kill http://" + network.address(4) + ":2379.", "2) soon")
                 .doesNotContain("Just so");
         done("lesson predict 1");
         var red = labctl("lesson check");

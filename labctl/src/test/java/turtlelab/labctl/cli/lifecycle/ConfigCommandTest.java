@@ -23,7 +23,7 @@ class ConfigCommandTest {
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        TestLabs.writeFile(folder, 183, 3);
+        TestLabs.writeFile(folder, TestLabs.nodes(3));
     }
 
     private LabctlRun labctl(String... args) {

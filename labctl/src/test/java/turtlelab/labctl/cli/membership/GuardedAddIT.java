@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 
@@ -22,9 +23,11 @@ import turtlelab.labctl.fixture.RecordingDriver;
  */
 @NeedsEtcd
 class GuardedAddIT {
-    private static final String URL = "http://127.2.62.1:2379";
-    private static final String SECOND = "http://127.2.62.2:2380";
-    private static final String THIRD = "http://127.2.62.3:2380";
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
+    private static final String URL = "http://" + NETWORK.address(1) + ":2379";
+    private static final String FIRST = "http://" + NETWORK.address(1) + ":2380";
+    private static final String SECOND = "http://" + NETWORK.address(2) + ":2380";
+    private static final String THIRD = "http://" + NETWORK.address(3) + ":2380";
 
     @TempDir
     Path folder;
@@ -33,8 +36,8 @@ class GuardedAddIT {
 
     @BeforeEach
     void begin() throws Exception {
-        var founder = "--initial-cluster=node-a=http://127.2.62.1:2380";
-        etcd = ServerProcess.startEtcd(folder, "node-a", "127.2.62.1", founder);
+        var founder = "--initial-cluster=node-a=" + FIRST;
+        etcd = ServerProcess.startEtcd(folder, "node-a", NETWORK.address(1), founder);
         etcd.awaitHealthy(URL);
     }
 
@@ -65,14 +68,14 @@ class GuardedAddIT {
                         Added member named node-b with ID [0-9a-f]+ to cluster
 
                         ETCD_NAME="node-b"
-                        ETCD_INITIAL_CLUSTER="node-a=http://127.2.62.1:2380,node-b=%1$s"
+                        ETCD_INITIAL_CLUSTER="node-a=%2$s,node-b=%1$s"
                         ETCD_INITIAL_CLUSTER_STATE="existing"
                         |Added member named node-b with ID [0-9a-f]+ to cluster
 
                         ETCD_NAME="node-b"
-                        ETCD_INITIAL_CLUSTER="node-b=%1$s,node-a=http://127.2.62.1:2380"
+                        ETCD_INITIAL_CLUSTER="node-b=%1$s,node-a=%2$s"
                         ETCD_INITIAL_CLUSTER_STATE="existing"
-                        """.formatted(SECOND));
+                        """.formatted(SECOND, FIRST));
         assertThat(added.err()).contains("warning: one member becomes two: writes stop until");
 
         var inV2 = ctl("member", "add", "node-c", THIRD);

@@ -36,7 +36,7 @@ class JoinCommandTest {
     void open() throws Exception {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service = DiscoveryServer.open(
-                new InetSocketAddress("127.2.46.100", 0),
+                new InetSocketAddress("127.0.0.1", 0),
                 "",
                 new DiscoveryTokenStore(settings, Clock.SYSTEM),
                 DiscoveryServer.Faults.NONE,
@@ -57,7 +57,7 @@ class JoinCommandTest {
         assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
         assertThat(labctlRun.out()).isEqualTo("""
                         ETCD_INITIAL_CLUSTER_STATE="new"
-                        ETCD_INITIAL_ADVERTISE_PEER_URLS="http://127.2.46.1:2380"
+                        ETCD_INITIAL_ADVERTISE_PEER_URLS="http://127.0.0.11:2380"
                         ETCD_DISCOVERY="%s"
                         ETCD_NAME="n1"
                         ETCD_DATA_DIR="%s"
@@ -111,7 +111,7 @@ class JoinCommandTest {
                 Map.of(),
                 "-name=n3",
                 "-discovery=" + token + "/",
-                "-initial-advertise-peer-urls=http://127.2.46.3:2380",
+                "-initial-advertise-peer-urls=http://127.0.0.13:2380",
                 "-join-strategy=prepared",
                 "-cluster-size=-1",
                 "-client-port=2379",
@@ -122,7 +122,7 @@ class JoinCommandTest {
         assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
         assertThat(labctlRun.out())
                 .isEqualTo("-initial-cluster-state=new -discovery=%s".formatted(token)
-                        + " -initial-advertise-peer-urls=http://127.2.46.3:2380 -name=n3"
+                        + " -initial-advertise-peer-urls=http://127.0.0.13:2380 -name=n3"
                         + " -data-dir=%s\n".formatted(folder.resolve("n3")));
         assertThat(labctlRun.err()).contains("new: 0 listed of 3");
         assertThat(folder.resolve("n3")).doesNotExist();
@@ -130,11 +130,11 @@ class JoinCommandTest {
 
     @Test
     void aServiceOutOfReachIsNamedAndNothingIsPrinted() {
-        var labctlRun = join(environment(), "--discovery=http://127.2.46.99:1/token");
+        var labctlRun = join(environment(), "--discovery=http://127.0.0.1:1/token");
         assertThat(labctlRun.exitCode()).isEqualTo(4);
         assertThat(labctlRun.out()).isEmpty();
         assertThat(labctlRun.err())
-                .contains("cluster join failed: discovery service http://127.2.46.99:1/token: ")
+                .contains("cluster join failed: discovery service http://127.0.0.1:1/token: ")
                 .contains("connection refused");
     }
 
@@ -160,7 +160,7 @@ class JoinCommandTest {
                 "ELASTIC_ETCD_DATA_DIR", folder.resolve("n1.data").toString(),
                 "ELASTIC_ETCD_DISCOVERY", token,
                 "ELASTIC_ETCD_JOIN_STRATEGY", "prune",
-                "ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS", "http://127.2.46.1:2380",
+                "ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS", "http://127.0.0.11:2380",
                 "ELASTIC_ETCD_CLUSTER_SIZE", "3",
                 "ELASTIC_ETCD_CLIENT_PORT", "2379");
     }

@@ -3,15 +3,16 @@ package turtlelab.labctl.cli.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
 class QuorumCommandIT {
 
@@ -82,14 +83,7 @@ class QuorumCommandIT {
     @Test
     void whatIfAsksTheLiveCluster() throws IOException {
         assertThat(whatIf("kill", "turtle2").err()).contains("no lab exists");
-        Files.writeString(folder.resolve("lab.yaml"), """
-                driver: recording
-                engine: etcd
-                nodes:
-                  - { name: turtle1, local: 127.2.64.2, vm: 10.0.0.2 }
-                  - { name: turtle2, local: 127.2.64.3, vm: 10.0.0.3 }
-                  - { name: turtle3, local: 127.2.64.4, vm: 10.0.0.4 }
-                """);
+        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
         assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
         assertThat(whatIf("kill", "turtle2", "turtle2").out()).startsWith("kill turtle2: safe.");
         var one = whatIf("kill", "turtle2");

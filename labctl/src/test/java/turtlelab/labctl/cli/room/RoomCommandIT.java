@@ -46,7 +46,7 @@ class RoomCommandIT {
         var room = new RoomAgent(new LabFolder(home.resolve(".lab"))).room();
         roomRoster =
                 new RoomRoster(room.store(), Map.of(), List.of("molasses"), InstantSource.system(), new SecureRandom());
-        server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roomRoster, room, Clock.SYSTEM);
+        server = RoomServer.open(RoomAddress.parse("127.0.0.1:0"), roomRoster, room, Clock.SYSTEM);
     }
 
     @AfterEach

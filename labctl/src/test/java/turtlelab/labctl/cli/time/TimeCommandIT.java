@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -28,7 +29,7 @@ class TimeCommandIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 125, 1);
+        TestLabs.writeFile(folder, TestNetwork.allocate(), 1);
         assertThat(labctl("up").exitCode()).isZero();
     }
 

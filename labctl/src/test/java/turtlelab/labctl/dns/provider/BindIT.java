@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,13 +29,14 @@ class BindIT {
     private static final Path NAMED = Path.of("/usr/sbin/named");
 
     /** BIND listens only on addresses assigned to an interface, not on any loopback address. */
-    private static final InetSocketAddress SERVER = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 5355);
+    private static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");
 
     private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MTI=";
 
     @TempDir
     Path folder;
 
+    private InetSocketAddress server;
     private Process named;
 
     @AfterEach
@@ -45,17 +47,20 @@ class BindIT {
     }
 
     private void start() throws Exception {
+        try (var free = new ServerSocket(0, 1, HOST)) { // BIND takes no port 0
+            server = new InetSocketAddress(HOST, free.getLocalPort());
+        }
         Files.writeString(folder.resolve("lab.zone"), """
                 $TTL 5
                 @ IN SOA ns.lab.test. root.lab.test. 1 60 10 3600 5
                 @ IN NS ns.lab.test.
-                ns IN A 127.2.33.1
+                ns IN A 127.0.0.1
                 """);
         Files.writeString(folder.resolve("named.conf"), """
                 key "lab" { algorithm hmac-sha256; secret "%2$s"; };
                 options {
                     directory "%1$s"; pid-file none; session-keyfile none;
-                    listen-on port 5355 { 127.0.0.1; }; listen-on-v6 { none; };
+                    listen-on port %3$d { 127.0.0.1; }; listen-on-v6 { none; };
                     recursion no; dnssec-validation no;
                 };
                 controls { };
@@ -63,7 +68,7 @@ class BindIT {
                     type primary; file "lab.zone";
                     allow-update { key "lab"; }; allow-transfer { key "lab"; };
                 };
-                """.formatted(folder, SECRET));
+                """.formatted(folder, SECRET, server.getPort()));
         named = new ProcessBuilder(NAMED.toString(), "-g", "-c", "" + folder.resolve("named.conf"))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("named.log").toFile())
@@ -81,8 +86,8 @@ class BindIT {
         }
     }
 
-    private static DnsJavaResolver dns() {
-        return DnsJavaResolver.at(SERVER, Optional.empty(), Duration.ofSeconds(1));
+    private DnsJavaResolver dns() {
+        return DnsJavaResolver.at(server, Optional.empty(), Duration.ofSeconds(1));
     }
 
     @Test
@@ -90,7 +95,7 @@ class BindIT {
         start();
         var key = new TSIG(TSIG.HMAC_SHA256, "lab", SECRET);
         var zone = NodeRecords.name("lab.test");
-        var bind = new Rfc2136Provider(SERVER, zone, Optional.of(key));
+        var bind = new Rfc2136Provider(server, zone, Optional.of(key));
         var records = new NodeRecords("lab.test", Ports.STANDARD, 5);
         bind.add(records.of("n1", "127.0.0.2"));
         bind.add(records.of("n2", "127.0.0.3"));
@@ -100,7 +105,7 @@ class BindIT {
         assertThat(dns().targets("etcd-client", "lab.test"))
                 .singleElement()
                 .satisfies(target -> assertThat(target.host()).isEqualTo("n2.lab.test"));
-        var unsigned = new Rfc2136Provider(SERVER, zone, Optional.empty());
+        var unsigned = new Rfc2136Provider(server, zone, Optional.empty());
         assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> unsigned.add(records.of("n3", "127.0.0.4"))))
                 .hasMessageContaining("refuses the update (REFUSED)");
     }

@@ -42,7 +42,7 @@ final class FakeCloudDns implements AutoCloseable {
 
     FakeCloudDns() {
         try {
-            server = HttpServer.create(new InetSocketAddress("127.2.32.1", 0), 0);
+            server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -51,7 +51,7 @@ final class FakeCloudDns implements AutoCloseable {
     }
 
     String url() {
-        return "http://127.2.32.1:" + server.getAddress().getPort() + "/client/v4";
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/client/v4";
     }
 
     CloudDnsProvider.Account account(String key) {

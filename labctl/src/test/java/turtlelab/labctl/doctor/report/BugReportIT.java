@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.Driver;
 import turtlelab.labctl.fixture.FakeMachineDriver;
 import turtlelab.labctl.fixture.LabctlRun;
@@ -25,6 +26,8 @@ class BugReportIT {
 
     @TempDir
     Path folder;
+
+    private final TestNetwork network = TestNetwork.allocate();
 
     @AutoClose
     private final RecordingDriver recording = new RecordingDriver();
@@ -60,7 +63,7 @@ class BugReportIT {
     }
 
     private FakeMachineDriver useMachines() throws IOException {
-        TestLabs.writeFile(folder, 160, 3);
+        TestLabs.writeFile(folder, network, 3);
         var machines = new FakeMachineDriver(folder);
         driver = machines;
         return machines;
@@ -81,11 +84,11 @@ class BugReportIT {
 
     @Test
     void aRunningLabHasItsFindingsSettingsAndLogs() throws IOException {
-        TestLabs.writeFile(folder, 160, 3);
+        TestLabs.writeFile(folder, network, 3);
         assertThat(labctl("up").exitCode()).isZero();
         write(".lab/warden.d/warden.log", "the relay has stopped\n");
         assertThat(report())
-                .contains("ok       turtle3: healthy", "from this host: http://127.2.160.2:2379")
+                .contains("ok       turtle3: healthy", "from this host: http://" + network.address(2) + ":2379")
                 .contains("== Node turtle2 ==", "ETCD_NAME=\"turtle2\"", "--- log\ndaemon: ")
                 .contains("the relay has stopped");
     }
@@ -174,7 +177,7 @@ class BugReportIT {
     void aHangingProgramIsKilledAtTheDeadlineAndTheRestIsReported() throws Exception {
         var pid = folder.resolve("pid");
         install("vagrant", "echo $$ >'%s'; exec tail -f /dev/null".formatted(pid));
-        var lab = TestLabs.live(TestLabs.threeTurtles(160), recording, folder);
+        var lab = TestLabs.live(TestLabs.threeTurtles(network), recording, folder);
         var report = new BugReport(
                         folder.resolve("lab.yaml"), new LabFolder(folder.resolve(".lab")), environment, "1.2")
                 .collect(() -> lab, Duration.ofSeconds(5));

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.FixedAddressLock;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.drivers.Drivers;
@@ -47,6 +49,7 @@ class LinkFaultsIT {
     /** Here the firewall implements cuts and packet loss, if nft is installed. */
     @Nested
     @Tag(LongTags.EXTENDED)
+    @ExtendWith(FixedAddressLock.class)
     class WithNamespaces extends Effects {
         WithNamespaces() {
             super("netns");

@@ -13,7 +13,7 @@ import turtlelab.labctl.lab.Lab;
 /** Tests the generated rules; {@code .ci/vm} applies them to a real kernel. */
 class NetemShaperTest {
 
-    private static final Lab LAB = TestLabs.threeTurtles(144);
+    private static final Lab LAB = TestLabs.threeTurtles();
     private static final LinkFaults SLOW = LinkFaults.slow(Duration.ofMillis(80), Duration.ofMillis(5));
 
     private static String rules(String node, Map<RelayLink, LinkFaults> links) {

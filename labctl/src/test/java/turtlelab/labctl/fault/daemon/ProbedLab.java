@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.fixture.TestLabs;
@@ -62,7 +63,7 @@ final class ProbedLab implements AutoCloseable {
         Files.writeString(folder.resolve("bin/etcd"), TestLabs.FAKE_ETCD + "exec " + probe.commandLine() + "\n");
         var state = new LabFolder(folder.resolve(".lab"));
         live = new LiveLab(
-                TestLabs.threeTurtles(222).withDriver(driver).onNetwork("10.231.22"),
+                TestLabs.threeTurtles(TestNetwork.allocate()).withDriver(driver).onNetwork("10.231.22"),
                 state,
                 Drivers.open(driver, state.path()),
                 hostContext);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.RecordedProgress;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -28,7 +29,7 @@ class DownActionIT {
 
     @BeforeEach
     void createLab() throws InterruptedException {
-        lab = TestLabs.live(TestLabs.threeTurtles(66), driver, folder);
+        lab = TestLabs.live(TestLabs.threeTurtles(TestNetwork.allocate()), driver, folder);
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -32,12 +33,13 @@ class EtcdLabIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private LiveLab lab;
 
     @BeforeEach
     void open() {
         var state = new LabFolder(folder.resolve(".lab"));
-        lab = LiveLab.on(TestLabs.threeTurtles(11).withNodes(1), state);
+        lab = LiveLab.on(TestLabs.threeTurtles(network).withNodes(1), state);
     }
 
     @AfterEach
@@ -67,7 +69,7 @@ class EtcdLabIT {
 
     @Test
     void aWipedNodeThatWasRemovedAndAddedAgainJoinsAtItsStart() throws InterruptedException {
-        lab = lab.withLab(TestLabs.threeTurtles(11));
+        lab = lab.withLab(TestLabs.threeTurtles(network));
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
         var node = lab.lab().node("turtle3");
         var faults = new FaultInjector(lab, ProgressReporter.silent());

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -25,7 +26,7 @@ class EtcdSettingsIT {
 
     @Test
     void etcdStartsWithTheLabSettings() throws InterruptedException {
-        var one = TestLabs.threeTurtles(86).withNodes(1);
+        var one = TestLabs.threeTurtles(TestNetwork.allocate()).withNodes(1);
         var settings = LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
         var state = new LabFolder(folder.resolve(".lab"));
         var lab = LiveLab.on(one.withSettings(settings), state);

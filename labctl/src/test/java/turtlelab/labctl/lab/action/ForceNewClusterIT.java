@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -21,7 +22,7 @@ class ForceNewClusterIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 144, 3);
+        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
         assertThat(labctl("up").exitCode()).isZero();
     }
 

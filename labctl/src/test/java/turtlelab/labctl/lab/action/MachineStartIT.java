@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.FakeMachineDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
@@ -25,7 +26,7 @@ class MachineStartIT {
         var driver = new FakeMachineDriver(folder);
         driver.answer("turtle1", what, text);
         var lab = new LiveLab(
-                TestLabs.threeTurtles(159).withNodes(1).withEngine(Engine.TURTLED),
+                TestLabs.threeTurtles(TestNetwork.allocate()).withNodes(1).withEngine(Engine.TURTLED),
                 new LabFolder(folder.resolve(".lab")),
                 driver,
                 TestLabs.surroundings(folder));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -41,6 +42,7 @@ class RelocationNoticeIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final List<LiveLab> labs = new ArrayList<>();
     private final RecordedProgress progress = new RecordedProgress();
     private Path old;
@@ -63,7 +65,7 @@ class RelocationNoticeIT {
         var hostContext = TestLabs.surroundings(folder);
         Files.writeString(folder.resolve("bin/etcd"), TestLabs.FAKE_ETCD + DAEMON);
         var driver = new LocalDriver(state.path());
-        var opened = new LiveLab(TestLabs.threeTurtles(123).withNodes(1), state, driver, hostContext);
+        var opened = new LiveLab(TestLabs.threeTurtles(network).withNodes(1), state, driver, hostContext);
         labs.add(opened);
         return opened;
     }

@@ -11,14 +11,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Engine;
 
 class ReservedSubnetIT {
 
-    private static final String FIRST = "127.2.70.";
-    private static final String SECOND = "127.2.71.";
+    private static final String FIRST = TestNetwork.allocate().prefix() + ".";
+    private static final String SECOND = TestNetwork.allocate().prefix() + ".";
     private static final List<String> BOTH = List.of(FIRST, SECOND);
 
     private static ServerSocket listener(String address, int port) throws IOException {

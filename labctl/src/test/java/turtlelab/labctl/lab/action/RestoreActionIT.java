@@ -11,6 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.Drivers;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
@@ -37,7 +38,7 @@ class RestoreActionIT {
     @BeforeEach
     void open() throws IOException {
         var state = new LabFolder(folder.resolve(".lab"));
-        var turtles = TestLabs.threeTurtles(187).withEngine(Engine.ETCD);
+        var turtles = TestLabs.threeTurtles(TestNetwork.allocate()).withEngine(Engine.ETCD);
         var driver = Drivers.open("local", state.path());
         lab = new LiveLab(turtles, state, driver, TestLabs.surroundings(folder));
         var tool = Files.writeString(folder.resolve("bin/etcdctl"), TOOL);

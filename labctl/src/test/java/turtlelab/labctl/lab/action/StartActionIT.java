@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fixture.RecordedProgress;
@@ -29,13 +30,14 @@ class StartActionIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
     private final RecordedProgress progress = new RecordedProgress();
     private LiveLab lab;
 
     @BeforeEach
     void open() {
-        lab = TestLabs.live(TestLabs.threeTurtles(6), driver, folder);
+        lab = TestLabs.live(TestLabs.threeTurtles(network), driver, folder);
     }
 
     @AfterEach
@@ -165,7 +167,7 @@ class StartActionIT {
     @Test
     void membersOutsideTheLabCountToo() {
         provision("turtle1", "turtle2", "turtle3");
-        driver.founders.addAll(TestLabs.nodes(6, 7));
+        driver.founders.addAll(TestLabs.nodes(network, 7));
         for (var node : lab.lab().nodes()) {
             driver.complaints.put(node.name(), Integer.MAX_VALUE);
         }
@@ -192,9 +194,9 @@ class StartActionIT {
     @Test
     void aPortInUseIsReportedBeforeAnythingStarts() throws Exception {
         provision("turtle1", "turtle2", "turtle3");
-        try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral("127.2.6.3"))) {
+        try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral(network.address(3)))) {
             assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
-                    .hasMessageContaining("turtle2: 127.2.6.3:2380 is held by process")
+                    .hasMessageContaining("turtle2: " + network.address(3) + ":2380 is held by process")
                     .hasMessageContaining(
                             "fix: stop it (kill " + ProcessHandle.current().pid());
             assertThat(driver.running()).isEmpty();

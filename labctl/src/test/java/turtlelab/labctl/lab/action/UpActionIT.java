@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -28,7 +29,7 @@ class UpActionIT {
 
     @BeforeEach
     void open() {
-        lab = TestLabs.live(TestLabs.threeTurtles(67), driver, folder);
+        lab = TestLabs.live(TestLabs.threeTurtles(TestNetwork.allocate()), driver, folder);
         driver.placeless.add("turtle2");
     }
 

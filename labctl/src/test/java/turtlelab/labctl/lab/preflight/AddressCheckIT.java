@@ -10,18 +10,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.FixedAddressLock;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.docker.DockerDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 
 /** Tests of the check for containers that publish their ports. */
+@ExtendWith(FixedAddressLock.class)
 class AddressCheckIT {
     private static final LoopbackAddresses MAC = new LoopbackAddresses(true, "127.0.0.1"::equals);
 
     @TempDir
     Path folder;
+
+    private final TestNetwork network = TestNetwork.allocate();
 
     /** The problems of a lab of stopped containers, whose record ends with these lines. */
     private List<Diagnostic> problems(String... lines) throws IOException {
@@ -32,7 +38,7 @@ class AddressCheckIT {
         record.addAll(List.of(lines));
         Files.write(state.path().resolve("containers"), record);
         var lab = new LiveLab(
-                TestLabs.threeTurtles(158).withDriver(DockerDriver.NAME),
+                TestLabs.threeTurtles(network).withDriver(DockerDriver.NAME),
                 state,
                 new DockerDriver(state.path()),
                 TestLabs.surroundings(folder));
@@ -59,7 +65,7 @@ class AddressCheckIT {
                 .singleElement()
                 .extracting(Diagnostic::fix)
                 .asString()
-                .contains("for a in 2 3 4; do ifconfig lo0 alias 127.2.158.$a");
+                .contains("for a in 2 3 4; do ifconfig lo0 alias " + network.prefix() + ".$a");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.LocalDriver;
@@ -25,6 +26,7 @@ class LabPreflightIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private LiveLab lab;
 
     @BeforeEach
@@ -35,7 +37,7 @@ class LabPreflightIT {
     private LiveLab open(Path where) {
         var state = new LabFolder(where.resolve(".lab"));
         return new LiveLab(
-                TestLabs.threeTurtles(122), state, new LocalDriver(state.path()), TestLabs.surroundings(folder));
+                TestLabs.threeTurtles(network), state, new LocalDriver(state.path()), TestLabs.surroundings(folder));
     }
 
     private void check() {
@@ -54,8 +56,8 @@ class LabPreflightIT {
     @Test
     void allProblemsAreReportedTogetherAndEachFixOnce() throws IOException {
         data("turtle3", "cdf818194e3a8c32");
-        try (var _ = listen("127.2.122.2", 2379);
-                var _ = listen("127.2.122.2", 2380)) {
+        try (var _ = listen(network.address(2), 2379);
+                var _ = listen(network.address(2), 2380)) {
             long pid = ProcessHandle.current().pid();
             assertThatThrownBy(this::check)
                     .isInstanceOfSatisfying(
@@ -63,12 +65,12 @@ class LabPreflightIT {
                     .message()
                     .matches("""
                             nothing was started:
-                              turtle1: 127.2.122.2:2379 is held by process %1$d \\(.*\\)
-                              turtle1: 127.2.122.2:2380 is held by process %1$d \\(.*\\)
+                              turtle1: %2$s:2379 is held by process %1$d \\(.*\\)
+                              turtle1: %2$s:2380 is held by process %1$d \\(.*\\)
                                 fix: stop it \\(kill %1$d\\), or take a free seat .*
                               turtle3: data of another lab is in .*/.lab/turtle3/data
                                 fix: move it away, or remove it \\(rm -r .*data\\)\
-                            """.formatted(pid));
+                            """.formatted(pid, network.address(2)));
         }
         assertThat(folder.resolve(".lab/lab.json")).doesNotExist();
     }
@@ -76,7 +78,7 @@ class LabPreflightIT {
     @Test
     void aWildcardListenerIsFoundToo() throws IOException {
         try (var everywhere = new ServerSocket(0)) {
-            var portCheck = new PortCheck("turtle1", "127.2.122.9", everywhere.getLocalPort());
+            var portCheck = new PortCheck("turtle1", network.address(9), everywhere.getLocalPort());
             assertThat(portCheck.check("wait").what())
                     .contains("is held by process " + ProcessHandle.current().pid());
         }

@@ -23,7 +23,7 @@ class LabRegistryTest {
 
     private LabFolder recordedLab() {
         var state = new LabFolder(folder.resolve(".lab"));
-        state.record(TestLabs.threeTurtles(198));
+        state.record(TestLabs.threeTurtles());
         return state;
     }
 
@@ -32,7 +32,7 @@ class LabRegistryTest {
         var state = recordedLab();
         var labRegistry = new LabRegistry(shared);
         labRegistry.update(state);
-        state.record(TestLabs.threeTurtles(198).withNodes(5));
+        state.record(TestLabs.threeTurtles().withNodes(5));
         labRegistry.update(state);
         labRegistry.update(state);
         assertThat(shared.toFile().list()).hasSize(1);

@@ -53,7 +53,7 @@ class ClusterSplitTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             reports.clear();
             var random = new SplittableRandom(seed);
-            var nodes = TestLabs.nodes(1, random.nextInt(2, 8));
+            var nodes = TestLabs.nodes(random.nextInt(2, 8));
             int number = 0;
             for (int from = 0; from < nodes.size(); number++) {
                 int to = random.nextInt(from + 1, from == 0 ? nodes.size() : nodes.size() + 1);
@@ -88,7 +88,7 @@ class ClusterSplitTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             reports.clear();
             var random = new SplittableRandom(seed);
-            var nodes = TestLabs.nodes(1, random.nextInt(3, 8));
+            var nodes = TestLabs.nodes(random.nextInt(3, 8));
             int size = nodes.size();
             int minority = random.nextInt(1, (size + 1) / 2);
             int removed = random.nextInt(minority + 1);
@@ -106,7 +106,7 @@ class ClusterSplitTest {
 
     @Test
     void aCopiedDataDirectoryIsNamedWithoutASecondLeader() {
-        var nodes = TestLabs.nodes(1, 3);
+        var nodes = TestLabs.nodes(3);
         report(nodes.get(0), 1, 1, 1, 2, LongStream.of(1, 2, 3));
         report(nodes.get(1), 1, 2, 1, 2, LongStream.of(1, 2, 3));
         report(nodes.get(2), 1, 2, 0, 2, LongStream.of(1, 2, 3));
@@ -115,7 +115,7 @@ class ClusterSplitTest {
 
     @Test
     void theLargerClusterIsKeptWhateverItsTerm() {
-        var nodes = TestLabs.nodes(1, 3);
+        var nodes = TestLabs.nodes(3);
         report(nodes.get(0), 1, 1, 1, 9, LongStream.of(1));
         report(nodes.get(1), 1, 2, 3, 2, LongStream.of(1, 2, 3));
         report(nodes.get(2), 1, 3, 3, 2, LongStream.of(1, 2, 3));

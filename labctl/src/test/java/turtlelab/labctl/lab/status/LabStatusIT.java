@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LiveLab;
@@ -21,12 +22,13 @@ class LabStatusIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
     private LiveLab lab;
 
     @BeforeEach
     void createLab() throws InterruptedException {
-        lab = TestLabs.live(TestLabs.threeTurtles(120), driver, folder);
+        lab = TestLabs.live(TestLabs.threeTurtles(network), driver, folder);
         new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
     }
 
@@ -59,7 +61,7 @@ class LabStatusIT {
 
     @Test
     void aNodeOfAnotherClusterIsUnhealthyRatherThanRemoved() throws InterruptedException {
-        driver.remove(driver.id("127.2.120.4"));
+        driver.remove(driver.id(network.address(4)));
         driver.complaints.put("turtle3", Integer.MAX_VALUE);
         assertThat(new ClusterProbe(lab).probe().reports().getLast().health()).isEqualTo(NodeHealth.REMOVED);
 
@@ -76,7 +78,7 @@ class LabStatusIT {
     void aNodeThatWasRemovedIsToldApartFromOneThatIsDown() throws InterruptedException {
         lab.signal(lab.lab().node("turtle2"), Signal.KILL);
         lab.signal(lab.lab().node("turtle3"), Signal.KILL);
-        driver.remove(driver.id("127.2.120.4"));
+        driver.remove(driver.id(network.address(4)));
         var reports = new ClusterProbe(lab).probe().reports();
         assertThat(reports)
                 .extracting(NodeReport::health)

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
@@ -35,7 +36,7 @@ class IncidentSessionIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, 91, 3);
+        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
         assertThat(labctl("up").exitCode()).isZero();
     }
 

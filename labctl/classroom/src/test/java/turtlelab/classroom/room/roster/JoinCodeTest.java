@@ -11,7 +11,7 @@ class JoinCodeTest {
     private final JoinCode code = new JoinCode("K7M-2QX");
 
     private static InetAddress caller(int number) {
-        return InetAddress.ofLiteral("127.9.%d.%d".formatted(number / 256, number % 256));
+        return InetAddress.ofLiteral("10.9.%d.%d".formatted(number / 256, number % 256));
     }
 
     private int status(int caller, String given, long now) {

@@ -49,7 +49,7 @@ class RoomServerTest {
     @BeforeEach
     void open(@TempDir Path path) throws IOException {
         folder = new RoomFolder(path);
-        openAt(RoomAddress.parse("127.2.80.1:0"));
+        openAt(RoomAddress.parse("127.0.0.1:0"));
     }
 
     private void openAt(RoomAddress where) throws IOException {

@@ -21,7 +21,7 @@ import turtlelab.etcdctl.http.V2HttpRequest;
 
 /** Endpoint resolution when no known member responds to a v2 command. */
 class MovedClusterTest {
-    private static final String GONE = "http://127.9.2.9:1";
+    private static final String GONE = "http://127.0.0.1:1";
 
     private final AtomicInteger lookups = new AtomicInteger();
     private HttpServer member;
@@ -29,8 +29,8 @@ class MovedClusterTest {
 
     @BeforeEach
     void open() throws IOException {
-        member = HttpServer.create(new InetSocketAddress("127.9.2.8", 0), 0);
-        url = "http://127.9.2.8:" + member.getAddress().getPort();
+        member = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        url = "http://127.0.0.1:" + member.getAddress().getPort();
         member.createContext("/", exchange -> {
             var body = "{\"members\":[]}".getBytes(UTF_8);
             exchange.sendResponseHeaders(200, body.length);
@@ -75,7 +75,7 @@ class MovedClusterTest {
         assertThatThrownBy(() -> cluster.send(V2HttpRequest.get("/v2/members")))
                 .isInstanceOf(V2UnavailableException.class)
                 .message()
-                .containsOnlyOnce("127.9.2.9:1");
+                .containsOnlyOnce("127.0.0.1:1");
         assertThat(lookups).hasValue(1);
     }
 }

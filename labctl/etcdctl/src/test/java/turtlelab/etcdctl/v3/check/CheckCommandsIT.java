@@ -16,6 +16,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.client.GrpcClusterFactory;
 import turtlelab.etcdctl.client.GrpcTimeouts;
@@ -25,7 +26,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 /** One-second checks against a real etcd; {@code PerfReportTest} covers the thresholds. */
 class CheckCommandsIT {
 
-    private static final String HOST = "127.9.3.1";
+    private static final String HOST = TestNetwork.allocate().address(1);
     private static final String URL = "http://" + HOST + ":2379";
 
     @TempDir
@@ -71,13 +72,13 @@ class CheckCommandsIT {
             assertThat(output.toString(UTF_8)).matches("""
                             Compacting with revision \\d+
                             Compacted with revision \\d+
-                            Defragmenting "http://127.9.3.1:2379"
-                            Defragmented "http://127.9.3.1:2379"
+                            Defragmenting "%1$s"
+                            Defragmented "%1$s"
                             \\w+: Throughput [a-z :]+ \\d+ writes/s
                             .*Slowest request took .*\\d+\\.\\d{6}s
                             .*Stddev .*\\d+\\.\\d{6}s
                             (PASS|FAIL)
-                            """);
+                            """.formatted(URL));
             output.reset();
             commands().datascale(new ParsedFlags(), URL, new PerfLoad(200, 3, Duration.ZERO));
             assertThat(output.toString(UTF_8)).matches("""

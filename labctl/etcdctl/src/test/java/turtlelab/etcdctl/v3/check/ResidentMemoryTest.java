@@ -20,7 +20,7 @@ class ResidentMemoryTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     private double read(String page) throws IOException {
-        var server = HttpServer.create(new InetSocketAddress("127.9.3.2", 0), 0);
+        var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/metrics", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(page.getBytes(UTF_8));
@@ -28,7 +28,7 @@ class ResidentMemoryTest {
         });
         server.start();
         try {
-            var endpoint = "127.9.3.2:" + server.getAddress().getPort();
+            var endpoint = "127.0.0.1:" + server.getAddress().getPort();
             return new ResidentMemory(new PrintStream(output, true, UTF_8), ClientCredentials.NONE)
                     .of(endpoint, "before");
         } finally {

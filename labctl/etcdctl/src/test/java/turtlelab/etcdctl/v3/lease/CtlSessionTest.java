@@ -54,11 +54,11 @@ class CtlSessionTest {
                 }
             }
         };
-        var server = NettyServerBuilder.forAddress(new InetSocketAddress("127.9.2.3", 0))
+        var server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(leases)
                 .build()
                 .start();
-        var endpoints = List.of("127.9.2.3:" + server.getPort());
+        var endpoints = List.of("127.0.0.1:" + server.getPort());
         try (var session =
                 CtlSession.open(() -> new GrpcCluster(endpoints, GrpcTimeouts.of(LIMIT, LIMIT)), Clock.SYSTEM, 60)) {
             return session.lease();

@@ -24,7 +24,7 @@ import turtlelab.common.base.TestTimeouts;
 /** A fake member whose watch streams each play the next part of a script. */
 final class FakeWatchServer implements AutoCloseable {
 
-    private static final String HOST = "127.9.2.5";
+    private static final String HOST = "127.0.0.1";
 
     private final Server server;
     private final Deque<Part> script = new ArrayDeque<>();

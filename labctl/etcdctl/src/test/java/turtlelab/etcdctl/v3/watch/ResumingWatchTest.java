@@ -130,6 +130,6 @@ class ResumingWatchTest {
 
     @Test
     void noReachableEndpointIsAFailure() {
-        assertThatThrownBy(() -> follow(4, "127.9.2.5:1")).isInstanceOf(GrpcCallException.class);
+        assertThatThrownBy(() -> follow(4, "127.0.0.1:1")).isInstanceOf(GrpcCallException.class);
     }
 }

@@ -22,6 +22,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.action.KillFault;
@@ -37,6 +38,7 @@ import turtlelab.labctl.render.ProgressReporter;
 class LabMonitorIT {
     private static final Duration LIMIT = TestTimeouts.ofSeconds(60);
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final List<LabEvent> seen = new CopyOnWriteArrayList<>();
     private final EventJournal journal =
             new EventJournal(InstantSource.system(), Clock.SYSTEM, Duration.ofMillis(50), it -> seen.add(it.event()));
@@ -48,7 +50,7 @@ class LabMonitorIT {
     @NeedsEtcd
     void aLabIsFollowedFromBeforeItIsCreatedUntilItIsDown() throws InterruptedException {
         var state = new LabFolder(folder.resolve(".lab"));
-        var lab = LiveLab.on(TestLabs.threeTurtles(171).withNodes(1), state);
+        var lab = LiveLab.on(TestLabs.threeTurtles(network).withNodes(1), state);
         Supplier<Optional<LiveLab>> raised = () -> state.recorded().map(_ -> lab);
         try (var _ = new LabMonitor(raised, journal, Clock.SYSTEM, List.of())) {
             await(() -> seen.contains(new LabEvent.Caption("No lab exists.")));
@@ -85,7 +87,7 @@ class LabMonitorIT {
     /** Repeated several times, because the watchers run on their own threads. */
     @RepeatedTest(10)
     void anExistingLabIsPublishedBeforeAnyEventAboutIt() throws InterruptedException {
-        var lab = LiveLab.on(TestLabs.threeTurtles(172), new LabFolder(folder.resolve(".lab")));
+        var lab = LiveLab.on(TestLabs.threeTurtles(network), new LabFolder(folder.resolve(".lab")));
         try (var _ = new LabMonitor(() -> Optional.of(lab), journal, Clock.SYSTEM, List.of())) {
             await(() -> !seen.isEmpty());
             assertThat(seen.getFirst()).isInstanceOf(LabEvent.Lab.class);
