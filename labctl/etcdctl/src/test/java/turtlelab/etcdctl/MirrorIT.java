@@ -1,17 +1,13 @@
 package turtlelab.etcdctl;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
-import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -19,10 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.SingleMember;
@@ -32,13 +25,11 @@ import turtlelab.common.fixture.SingleMember;
 class MirrorIT {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
-    private static final Duration LIMIT = TestTimeouts.ofSeconds(20);
 
     @TempDir
     static Path folder;
 
     private static SingleMember etcd;
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final List<Runnable> ends = new ArrayList<>();
 
     @BeforeAll
@@ -78,8 +69,7 @@ class MirrorIT {
     }
 
     private void mirrorTo(String destination, String... flags) {
-        var out = new PrintStream(output, true, UTF_8);
-        var streams = new StdStreams(InputStream.nullInputStream(), out, out);
+        var streams = new StdStreams(InputStream.nullInputStream(), System.out, System.err);
         var args = args("make-mirror", destination);
         args.addAll(List.of(flags));
         ends.add(Thread.ofVirtual().start(() -> EtcdctlMain.run(args, streams, V3))::interrupt);
@@ -96,12 +86,8 @@ class MirrorIT {
         ends.add(builder.start()::destroyForcibly);
     }
 
-    private void awaitContents(String prefix, String expected) throws InterruptedException {
-        boolean isHeld = Deadline.in(LIMIT, Clock.SYSTEM)
-                .await(Duration.ofMillis(50), () -> contents(prefix).equals(expected));
-        assertThat(isHeld ? expected : contents(prefix))
-                .as(output.toString(UTF_8))
-                .isEqualTo(expected);
+    private void awaitContents(String prefix, String expected) {
+        eventually("%s holds '%s'".formatted(prefix, expected), () -> contents(prefix), expected::equals);
     }
 
     @Test
@@ -151,13 +137,10 @@ class MirrorIT {
                     .isZero();
             run("", "put", "u/1", "one");
             mirrorTo(guarded.url(), "--prefix=u/", "--dest-user=root", "--dest-password=pw");
-            BooleanSupplier isThere = () -> EtcdctlResult.ours(V3, there, "--user=root:pw", "get", "u/1")
-                    .out()
-                    .contains("one");
-            var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
-            assertThat(deadline.await(Duration.ofMillis(50), isThere))
-                    .as(output.toString(UTF_8))
-                    .isTrue();
+            eventually(
+                    "the destination has the key",
+                    () -> EtcdctlResult.ours(V3, there, "--user=root:pw", "get", "u/1"),
+                    it -> it.out().contains("one"));
         }
     }
 

@@ -1,23 +1,23 @@
 package turtlelab.labctl.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
 
 class BackgroundCpuLoadIT {
     @Test
     void itsProcessesWorkUntilItIsClosed() throws InterruptedException {
-        var limit = Duration.ofSeconds(30);
+        var limit = TestTimeouts.ofSeconds(30);
         var busy = BackgroundCpuLoad.start(2);
         try (busy) {
-            BooleanSupplier work = () -> busy.processes().stream()
-                    .allMatch(it -> it.info().totalCpuDuration().orElseThrow().toMillis() > 30);
-            assertThat(Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(10), work))
-                    .isTrue();
+            for (var process : busy.processes()) {
+                eventually(
+                        "the process has used the CPU",
+                        () -> process.info().totalCpuDuration().orElseThrow(),
+                        it -> it.toMillis() > 30);
+            }
         }
         assertThat(busy.processes())
                 .hasSize(2)

@@ -2,6 +2,7 @@ package turtlelab.labctl.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.SRVRecord;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.RealComponents;
@@ -183,16 +184,17 @@ class DnsDiscoveryIT {
     }
 
     /** The member may have been the leader, so an election may be needed first. */
-    private static void remove(GatewayCluster cluster, long id) throws Exception {
-        var deadline = Deadline.in(TestTimeouts.ofSeconds(60), Clock.SYSTEM);
-        while (cluster.members().stream().anyMatch(it -> it.id() == id)) {
-            assertThat(deadline.isOver()).as("removed within a minute").isFalse();
-            try {
-                cluster.remove(id);
-            } catch (IOException | GatewayException _) {
-                // No leader yet; retry unless the removal went through.
-            }
+    private static void remove(GatewayCluster cluster, long id) {
+        eventually("the member is removed", () -> removeIfListed(cluster, id), ids -> !ids.contains(id));
+    }
+
+    /** Returns the IDs that were listed before, since a removal can take effect although its call fails. */
+    private static List<Long> removeIfListed(GatewayCluster cluster, long id) throws IOException, GatewayException {
+        var ids = cluster.members().stream().map(RemoteMember::id).toList();
+        if (ids.contains(id)) {
+            cluster.remove(id);
         }
+        return ids;
     }
 
     @Test

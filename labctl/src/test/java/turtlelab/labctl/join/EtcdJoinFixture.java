@@ -1,6 +1,7 @@
 package turtlelab.labctl.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -10,13 +11,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
-import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.ServerProcess;
@@ -185,38 +184,19 @@ final class EtcdJoinFixture implements AutoCloseable {
     }
 
     /** Adds a learner by hand; etcd refuses until all members have been connected for 5 s. */
-    void add(int number) throws InterruptedException {
-        boolean added =
-                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM).await(Duration.ofMillis(300), () -> adds(number));
-        assertThat(added).isTrue();
-    }
-
-    private boolean adds(int number) {
-        try {
-            cluster().add(List.of(peer(number)), true);
-            return true;
-        } catch (java.io.IOException | GatewayException _) {
-            return false;
-        }
+    void add(int number) {
+        eventually(
+                "etcd accepts the learner n" + number,
+                () -> cluster().add(List.of(peer(number)), true),
+                Objects::nonNull);
     }
 
     /** Waits until this many members have started and all are voters. */
-    void awaitVoters(int count) throws Exception {
-        var last = new AtomicReference<List<RemoteMember>>(List.of());
-        boolean reached = Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
-                .await(Duration.ofMillis(100), () -> votersAre(count, last));
-        assertThat(reached).as("%d voters: %s", count, last.get()).isTrue();
-    }
-
-    private boolean votersAre(int count, AtomicReference<List<RemoteMember>> last) {
-        try {
-            last.set(members());
-        } catch (Exception _) { // not yet
-            return false;
-        }
-        var voters =
-                last.get().stream().filter(it -> it.started() && !it.learner()).count();
-        return last.get().size() == count && voters == count;
+    void awaitVoters(int count) {
+        eventually(
+                "the members are " + count + " started voters",
+                this::members,
+                all -> all.size() == count && all.stream().allMatch(it -> it.started() && !it.learner()));
     }
 
     @Override

@@ -6,17 +6,13 @@ import static turtlelab.common.fixture.Eventually.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
@@ -53,11 +49,6 @@ class LocalDriverIT {
         driver.shell(TURTLE).expect(ShellCommand.of("/bin/sh", "-c", "kill -" + signal + " " + pid));
     }
 
-    private static void eventually(BooleanSupplier condition) throws InterruptedException {
-        boolean came = Deadline.in(TestTimeouts.ofSeconds(10), Clock.SYSTEM).await(Duration.ofMillis(10), condition);
-        assertThat(came).isTrue();
-    }
-
     @Test
     void aLaunchedDaemonIsFoundAtOnce() {
         launchDaemon();
@@ -75,27 +66,33 @@ class LocalDriverIT {
     }
 
     @Test
-    void theDaemonHasALogOfBothStreamsAndNothingToRead() throws InterruptedException {
+    void theDaemonHasALogOfBothStreamsAndNothingToRead() {
         launchDaemon();
         var log = driver.location(TURTLE).log();
         assertThat(log).hasFileName("turtle1.log");
-        eventually(() -> read(log).equals("out green\nerr\n"));
+        eventually("the log has both streams", () -> Files.readString(log), "out green\nerr\n"::equals);
     }
 
     /** As every JVM does for a moment while it starts. */
     @Test
-    void aDaemonThatWorksInAnotherFolderIsStillFound() throws InterruptedException {
+    void aDaemonThatWorksInAnotherFolderIsStillFound() {
         driver.launch(TURTLE, ShellCommand.of("sh", "-c", "cd / && echo moved && exec sleep 600"));
-        eventually(() -> read(driver.location(TURTLE).log()).equals("moved\n"));
+        eventually(
+                "the daemon has moved",
+                () -> Files.readString(driver.location(TURTLE).log()),
+                "moved\n"::equals);
         assertThat(driver.process(TURTLE)).isPresent();
     }
 
     @Test
-    void theDaemonLeadsASessionOfItsOwn() throws InterruptedException {
+    void theDaemonLeadsASessionOfItsOwn() {
         launchDaemon();
         long pid = driver.process(TURTLE).orElseThrow().pid();
         var stat = Path.of("/proc/" + pid + "/stat");
-        eventually(() -> read(stat).matches("(?s).*\\) . \\d+ \\d+ " + pid + " .*"));
+        eventually(
+                "the daemon leads its session",
+                () -> Files.readString(stat),
+                it -> it.matches("(?s).*\\) . \\d+ \\d+ " + pid + " .*"));
     }
 
     @Test
@@ -104,7 +101,7 @@ class LocalDriverIT {
         var stranger =
                 new ProcessBuilder("sleep", "600").directory(home.toFile()).start();
         try {
-            var stat = read(Path.of("/proc/" + stranger.pid() + "/stat"));
+            var stat = Files.readString(Path.of("/proc/" + stranger.pid() + "/stat"));
             long start = ProcessIdentity.parse(stat).orElseThrow().identity().startTicks();
             record(new ProcessIdentity(stranger.pid(), start));
             assertThat(driver.process(TURTLE)).isPresent();
@@ -136,13 +133,13 @@ class LocalDriverIT {
     }
 
     @Test
-    void aStoppedDaemonIsPausedAndAKilledOneIsGone() throws InterruptedException {
+    void aStoppedDaemonIsPausedAndAKilledOneIsGone() {
         launchDaemon();
         long pid = driver.process(TURTLE).orElseThrow().pid();
         signal("STOP", pid);
-        eventually(() -> driver.process(TURTLE).orElseThrow().paused());
+        eventually("the daemon is paused", () -> driver.process(TURTLE).orElseThrow(), NodeProcess::paused);
         signal("KILL", pid);
-        eventually(() -> driver.process(TURTLE).isEmpty());
+        eventually("the daemon is gone", () -> driver.process(TURTLE), Optional::isEmpty);
     }
 
     @Test
@@ -152,13 +149,5 @@ class LocalDriverIT {
         driver.destroy(List.of(TURTLE));
         driver.destroy(List.of(TURTLE));
         assertThat(state).isEmptyDirectory();
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.exists(file) ? Files.readString(file) : "";
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 }

@@ -2,17 +2,13 @@ package turtlelab.drivers.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.HostTools;
 
 class ProcessTableIT {
@@ -41,9 +37,7 @@ class ProcessTableIT {
         var process = new ProcessBuilder("/bin/sh", "-c", "kill -STOP $$").start();
         try {
             var identity = table.lookup(process.pid()).orElseThrow().identity();
-            BooleanSupplier isPaused = () -> table.find(identity).orElseThrow().paused();
-            assertThat(Deadline.in(TestTimeouts.ofSeconds(20), Clock.SYSTEM).await(Duration.ofMillis(10), isPaused))
-                    .isTrue();
+            eventually("the process is paused", () -> table.find(identity).orElseThrow(), it -> it.paused());
             assertThat(table.find(identity).orElseThrow().residentBytes()).isPositive();
         } finally {
             process.destroyForcibly();

@@ -2,12 +2,12 @@ package turtlelab.drivers.vagrant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.NodeState;
@@ -34,8 +31,6 @@ class VagrantFailureIT {
 
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.0.0.13", "10.232.7.3");
     private static final ShellCommand DAEMON = ShellCommand.of("turtled").with(Map.of("TURTLED_HEAP", "512m"));
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     @TempDir
     Path bin;
@@ -154,7 +149,8 @@ class VagrantFailureIT {
     void aVagrantWhoseLabctlWasKilledIsEndedBeforeItsMachinesAreRemoved() throws Exception {
         Files.writeString(bin.resolve("slow"), "");
         var making = CompletableFuture.runAsync(() -> open().create(List.of(TWO), _ -> {}));
-        awaitMachine();
+        var id = folder.resolve(".vagrant/machines/turtle2/standin/id");
+        eventually("vagrant has created the machine", () -> Files.exists(id));
         open().destroy(List.of(TWO)); // another labctl
         assertThat(calls()).containsSubsequence("up --provision turtle2", "ended", "destroy --force turtle2");
         assertThatThrownBy(making::join)
@@ -162,12 +158,6 @@ class VagrantFailureIT {
                 .hasCauseInstanceOf(CommandFailedException.class);
         assertThat(open().hasExternalNodes()).isFalse();
         assertThat(folder.resolve(".lab")).isEmptyDirectory();
-    }
-
-    private void awaitMachine() throws InterruptedException {
-        var id = folder.resolve(".vagrant/machines/turtle2/standin/id");
-        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> Files.exists(id)))
-                .isTrue();
     }
 
     @Test

@@ -1,20 +1,17 @@
 package turtlelab.etcdctl.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.tls.TestCa;
@@ -35,11 +32,7 @@ class UnixEndpointsIT {
         var plain = "--endpoints=unix://%s/gone,unix://%s/pond:1".formatted(folder, folder);
         var secure = "--endpoints=unixs://" + folder.resolve("pond:2");
         try (var _ = etcd("--cert-file=" + own.certificate(), "--key-file=" + own.key())) {
-            var deadline = Deadline.in(TestTimeouts.ofSeconds(60), Clock.SYSTEM);
-            assertThat(deadline.await(
-                            Duration.ofMillis(50),
-                            () -> v2(plain, "set", "a", "ä").exitCode() == 0))
-                    .isTrue();
+            eventually("etcd accepts a write", () -> v2(plain, "set", "a", "ä"), it -> it.exitCode() == 0);
             assertThat(v2(secure, "--ca-file=" + own.caFile(), "get", "a").out())
                     .isEqualTo("ä\n");
             assertThat(v2(plain, "watch", "--after-index=1", "a").out()).isEqualTo("ä\n");

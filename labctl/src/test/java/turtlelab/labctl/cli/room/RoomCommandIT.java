@@ -1,16 +1,16 @@
 package turtlelab.labctl.cli.room;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,6 @@ import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.classroom.room.teacher.RoomServer;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -66,13 +64,8 @@ class RoomCommandIT {
         }
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        var deadline = Deadline.in(TestTimeouts.ofSeconds(90), Clock.SYSTEM);
-        assertThat(deadline.await(Duration.ofMillis(50), condition)).isTrue();
-    }
-
     @Test
-    void aSeatJoinsAsksIsAnsweredAndLeavesNothingBehind() throws InterruptedException {
+    void aSeatJoinsAsksIsAnsweredAndLeavesNothingBehind() {
         assertThat(labctl("room join ROOM --code CODE --name Ada --seat 7").out())
                 .contains("seat 7", "as Ada", "You share: lesson and step");
         assertThat(labctl("room").out()).contains("You are in no room");
@@ -80,10 +73,13 @@ class RoomCommandIT {
         assertThat(labctl("room show").out()).contains("idle, hand", ": Who leads?");
 
         assertThat(labctl("room say --to 7 Nobody yet.").out()).contains("Sent to seat 7.");
-        await(() -> new ProgressStore(seat()).notice().isPresent());
+        eventually("the seat has the notice", () -> new ProgressStore(seat()).notice(), Optional::isPresent);
         assertThat(labctl("room --seat 7").out()).contains("Nobody yet.");
         assertThat(labctl("room offer incident molasses").out()).contains("to 1 seat.");
-        await(() -> labctl("room --seat 7").out().contains("`labctl incident start molasses`"));
+        eventually(
+                "the seat shows the offer",
+                () -> labctl("room --seat 7").out(),
+                it -> it.contains("`labctl incident start molasses`"));
 
         var session = Labctl.session(Map.of("LAB_ROSTER", home.toString()), home);
         assertThat(new Labctl(session).call(session, List.of("down", "--seat=7")))

@@ -1,6 +1,7 @@
 package turtlelab.labctl.dns.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,11 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.TSIG;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
-import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
@@ -73,17 +71,8 @@ class BindIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("named.log").toFile())
                 .start();
-        boolean responds =
-                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM).await(Duration.ofMillis(100), this::responds);
-        assertThat(responds).as(Files.readString(folder.resolve("named.log"))).isTrue();
-    }
-
-    private boolean responds() {
-        try {
-            return !dns().addresses("ns.lab.test").isEmpty();
-        } catch (DnsLookupException _) {
-            return false;
-        }
+        eventually("BIND runs", () -> Files.readString(folder.resolve("named.log")), log -> log.contains(" running\n"));
+        eventually("BIND serves the zone", () -> dns().addresses("ns.lab.test"), it -> !it.isEmpty());
     }
 
     private DnsJavaResolver dns() {

@@ -1,10 +1,9 @@
 package turtlelab.labctl.fault.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static turtlelab.common.fixture.Eventually.eventually;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
 import turtlelab.common.base.FixedAddressLock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.drivers.Drivers;
@@ -97,7 +96,7 @@ class LinkFaultsIT {
         }
 
         private static boolean isHeld(ProbedLab.Connection connection) throws Exception {
-            return !ProbedLab.happensWithin(Duration.ofMillis(300), connection.send(1));
+            return connection.staysBelow(connection.send(1));
         }
 
         @Test
@@ -117,11 +116,12 @@ class LinkFaultsIT {
         @Test
         void aDelayAffectsOneDirectionUntilHealed() throws Exception {
             inject("delay turtle1 1m --one-way out");
-            var arrived = there.send(1);
+            long sent = there.send(1);
             back.timeFor(1);
-            assertThat(ProbedLab.happensWithin(Duration.ofMillis(300), arrived)).isFalse();
+            assertThat(there.staysBelow(sent)).isTrue();
             faultInjector.healOwn();
-            ProbedLab.await(arrived);
+            // The wait is shorter than the delay, so only the healing can end it.
+            eventually("the delayed byte arrives", TestTimeouts.ofSeconds(40), there::received, it -> it >= sent);
         }
 
         @Test
@@ -137,7 +137,7 @@ class LinkFaultsIT {
             var bytes = new byte[3 << 20];
             new SplittableRandom(1).nextBytes(bytes);
             there.start().getOutputStream().write(bytes);
-            ProbedLab.await(() -> there.end().toFile().length() == bytes.length);
+            there.awaitReceived(bytes.length);
             assertThat(Arrays.mismatch(Files.readAllBytes(there.end()), bytes)).isEqualTo(-1);
         }
 
@@ -161,21 +161,19 @@ class LinkFaultsIT {
         @Test
         void connectionsAreResetAgainAndAgain() throws Exception {
             inject("reset turtle1 --every 2s");
-            for (var connection : List.of(there, lab.connect(1, 2))) {
-                assertThatThrownBy(() -> {
-                            for (int i = 0; i < 1000; i++) {
-                                connection.send(1);
-                                Clock.SYSTEM.pause(Duration.ofMillis(20));
-                            }
-                        })
-                        .isInstanceOf(IOException.class);
-            }
+            eventually("the first connection is reset", there::isBroken);
+            // A reset can also hit a connection before it is established, and that one does not count.
+            eventually("a later connection is established and then reset", () -> {
+                var later = lab.beginConnecting(1, 2);
+                eventually("the later connection is reset", later::isBroken);
+                return Files.exists(later.end());
+            });
         }
 
         @Test
         void aFlappingLinkComesBack() throws Exception {
             inject("flap turtle1 --every 2s");
-            assertThat(isHeld(there)).isTrue();
+            eventually("the link is down", () -> isHeld(there));
             lab.connect(1, 2).timeFor(1);
         }
 
@@ -191,17 +189,17 @@ class LinkFaultsIT {
         void aFaultExpires() throws Exception {
             inject("pause turtle2 --for 1s");
             there.timeFor(1);
-            ProbedLab.await(
-                    () -> new FaultStore(lab.live.faultDaemon()).read().faults().isEmpty());
+            var store = new FaultStore(lab.live.faultDaemon());
+            eventually("the fault has expired", () -> store.read().faults(), List::isEmpty);
         }
 
         @Test
         void theRelayOfADeadNodeRefuses() throws Exception {
             var node = lab.live.lab().node("turtle3");
             new KillFault(lab.live, node).inject();
-            ProbedLab.await(() -> !lab.listens(3));
+            eventually("turtle3 refuses connections", () -> !lab.listens(3));
             lab.live.launch(node);
-            ProbedLab.await(() -> lab.listens(3));
+            eventually("turtle3 listens again", () -> lab.listens(3));
         }
 
         @Test
@@ -213,7 +211,7 @@ class LinkFaultsIT {
                     .flatMap(it -> ProcessHandle.of(it.pid()))
                     .orElseThrow()
                     .destroyForcibly();
-            ProbedLab.await(daemonProcess::hasDied);
+            eventually("the fault daemon has died", daemonProcess::hasDied);
             faultInjector.healOwn();
             lab.connect(1, 2).timeFor(1);
         }

@@ -1,6 +1,6 @@
 package turtlelab.labctl.fault.daemon;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,10 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.Drivers;
@@ -38,16 +35,39 @@ final class ProbedLab implements AutoCloseable {
 
     /** A connection from one probe to another. */
     record Connection(Socket start, Path end) {
-        /** Sends bytes; the result reports whether they have arrived. */
-        BooleanSupplier send(int bytes) throws IOException {
-            long expected = end.toFile().length() + bytes;
+        /** Sends bytes, and returns what {@link #received} will be once they have arrived. */
+        long send(int bytes) throws IOException {
+            long expected = received() + bytes;
             start.getOutputStream().write(new byte[bytes]);
-            return () -> end.toFile().length() >= expected;
+            return expected;
         }
 
-        Duration timeFor(int bytes) throws IOException, InterruptedException {
+        long received() {
+            return end.toFile().length();
+        }
+
+        void awaitReceived(long bytes) {
+            eventually(bytes + " bytes have arrived", this::received, it -> it >= bytes);
+        }
+
+        /** Whether bytes are still missing after a while. A stalled machine cannot make held bytes arrive. */
+        boolean staysBelow(long bytes) throws InterruptedException {
+            Clock.SYSTEM.pause(Duration.ofMillis(300));
+            return received() < bytes;
+        }
+
+        boolean isBroken() {
+            try {
+                send(1);
+                return false;
+            } catch (IOException _) {
+                return true;
+            }
+        }
+
+        Duration timeFor(int bytes) throws IOException {
             long before = Clock.SYSTEM.nanos();
-            await(send(bytes));
+            awaitReceived(send(bytes));
             return Clock.SYSTEM.since(before);
         }
     }
@@ -77,7 +97,9 @@ final class ProbedLab implements AutoCloseable {
             live.provision(node, BootstrapConfig.newCluster(live.lab(), live.driver()));
             live.launch(node);
         }
-        await(() -> IntStream.of(1, 2, 3).allMatch(this::listens));
+        for (int turtle : List.of(1, 2, 3)) {
+            eventually("turtle" + turtle + " listens", () -> listens(turtle));
+        }
     }
 
     boolean listens(int turtle) {
@@ -94,7 +116,13 @@ final class ProbedLab implements AutoCloseable {
                 live.driver().location(live.lab().node("turtle" + turtle)).address());
     }
 
-    Connection connect(int from, int to) throws IOException, InterruptedException {
+    Connection connect(int from, int to) throws IOException {
+        var connection = beginConnecting(from, to);
+        eventually("turtle%d has reached turtle%d".formatted(from, to), () -> Files.exists(connection.end()));
+        return connection;
+    }
+
+    Connection beginConnecting(int from, int to) throws IOException {
         var socket = new Socket(address(from), Ports.STANDARD.client());
         socket.setTcpNoDelay(true);
         sockets.add(socket);
@@ -102,16 +130,7 @@ final class ProbedLab implements AutoCloseable {
         var out = new DataOutputStream(socket.getOutputStream());
         out.writeUTF(address(to).getHostAddress());
         out.writeUTF(end.toString());
-        await(() -> Files.exists(end));
         return new Connection(socket, end);
-    }
-
-    static void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(happensWithin(LIMIT, condition)).as("in time").isTrue();
-    }
-
-    static boolean happensWithin(Duration limit, BooleanSupplier condition) throws InterruptedException {
-        return Deadline.in(limit, Clock.SYSTEM).await(Duration.ofMillis(2), condition);
     }
 
     @Override

@@ -3,6 +3,7 @@ package turtlelab.labctl.fault.relay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
 
@@ -100,10 +99,9 @@ class FrameInterceptorTest {
         interceptor.handle(ByteBuffer.wrap(all(parts)));
     }
 
-    private void awaitArrived(byte[]... parts) throws InterruptedException {
+    private void awaitArrived(byte[]... parts) {
         var expected = all(parts);
-        Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
-                .await(Duration.ofMillis(2), () -> arrived.size() >= expected.length);
+        eventually(expected.length + " bytes have arrived", arrived::size, size -> size >= expected.length);
         assertThat(arrived.toByteArray()).isEqualTo(expected);
     }
 

@@ -1,6 +1,7 @@
 package turtlelab.labctl.lab.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,13 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
@@ -32,7 +31,6 @@ import turtlelab.labctl.lab.Signal;
 class RelocationNoticeIT {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final String DAEMON = """
             mkdir -p "$ETCD_DATA_DIR"
             echo started >>"$ETCD_DATA_DIR/keys"
@@ -71,28 +69,15 @@ class RelocationNoticeIT {
     }
 
     /** Starts the daemon for the nth time on this data. */
-    private void launch(LiveLab where, int times) throws InterruptedException {
+    private void launch(LiveLab where, int times) {
         where.launch(turtle);
         var keys = where.driver().location(turtle).data().resolve("keys");
-        await(() -> lines(keys) == times);
+        eventually("the daemon has noted start " + times, () -> Files.readAllLines(keys), it -> it.size() == times);
     }
 
-    private void stop(LiveLab where) throws InterruptedException {
+    private void stop(LiveLab where) {
         assertThat(where.signal(turtle, Signal.KILL)).isTrue();
-        await(() -> where.process(turtle).isEmpty());
-    }
-
-    private static void await(BooleanSupplier what) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, what))
-                .isTrue();
-    }
-
-    private static int lines(Path file) {
-        try {
-            return Files.exists(file) ? Files.readAllLines(file).size() : 0;
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        eventually("the daemon is gone", () -> where.process(turtle), Optional::isEmpty);
     }
 
     private LiveLab copy() throws IOException {
@@ -174,6 +159,9 @@ class RelocationNoticeIT {
                 Files.readString(conf)
                         .replace(lab.driver().location(turtle).data().toString(), own.toString()));
         lab.launch(turtle);
-        await(() -> lines(own.resolve("keys")) == 1);
+        eventually(
+                "the daemon writes to the user's folder",
+                () -> Files.readAllLines(own.resolve("keys")),
+                it -> it.size() == 1);
     }
 }

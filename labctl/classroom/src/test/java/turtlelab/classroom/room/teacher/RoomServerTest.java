@@ -3,6 +3,7 @@ package turtlelab.classroom.room.teacher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.URI;
@@ -69,9 +70,8 @@ class RoomServerTest {
         return new SeatClient(roomTransport, ticket.token());
     }
 
-    private static List<TeacherNotice> next(SeatClient seat) throws IOException {
-        var notices = seat.listen(0);
-        return notices.isEmpty() ? next(seat) : notices;
+    private static List<TeacherNotice> next(SeatClient seat) {
+        return eventually("the seat has a notice", () -> seat.listen(0), notices -> !notices.isEmpty());
     }
 
     @Test

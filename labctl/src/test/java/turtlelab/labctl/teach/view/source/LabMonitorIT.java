@@ -1,6 +1,7 @@
 package turtlelab.labctl.teach.view.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.classroom.state.LabViewState;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.TestNetwork;
@@ -53,16 +53,22 @@ class LabMonitorIT {
         var lab = LiveLab.on(TestLabs.threeTurtles(network).withNodes(1), state);
         Supplier<Optional<LiveLab>> raised = () -> state.recorded().map(_ -> lab);
         try (var _ = new LabMonitor(raised, journal, Clock.SYSTEM, List.of())) {
-            await(() -> seen.contains(new LabEvent.Caption("No lab exists.")));
+            eventually(
+                    "the lab is reported missing",
+                    this::events,
+                    it -> it.contains(new LabEvent.Caption("No lab exists.")));
             try {
                 new UpAction(lab, ProgressReporter.silent(), LIMIT).run();
-                await(() -> journal.view().member("turtle1").isPresent());
+                eventually(
+                        "turtle1 is a member",
+                        this::view,
+                        it -> it.member("turtle1").isPresent());
                 keysArePublishedAndABurstIsCounted(lab);
                 aNodeThatWasKilledIsFoundAgain(lab);
             } finally {
                 new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
             }
-            await(() -> journal.view().nodes().isEmpty());
+            eventually("the view has no nodes", this::view, it -> it.nodes().isEmpty());
         }
     }
 
@@ -79,7 +85,7 @@ class LabMonitorIT {
             spoken.countDown();
         };
         try (var _ = new LabMonitor(slowly, journal, Clock.SYSTEM, List.of(source))) {
-            await(() -> seen.contains(other));
+            eventually("the other source has published", this::events, it -> it.contains(other));
             assertThat(seen.getFirst()).isNotEqualTo(other);
         }
     }
@@ -89,7 +95,7 @@ class LabMonitorIT {
     void anExistingLabIsPublishedBeforeAnyEventAboutIt() throws InterruptedException {
         var lab = LiveLab.on(TestLabs.threeTurtles(network), new LabFolder(folder.resolve(".lab")));
         try (var _ = new LabMonitor(() -> Optional.of(lab), journal, Clock.SYSTEM, List.of())) {
-            await(() -> !seen.isEmpty());
+            eventually("an event is published", this::events, it -> !it.isEmpty());
             assertThat(seen.getFirst()).isInstanceOf(LabEvent.Lab.class);
         }
     }
@@ -97,14 +103,17 @@ class LabMonitorIT {
     private void keysArePublishedAndABurstIsCounted(LiveLab lab) throws InterruptedException {
         put(lab, "long", "x".repeat(100));
         var cut = Optional.of("x".repeat(KeyWatcher.MAX_SHOWN_CHARS) + "…");
-        await(() -> seen.contains(new LabEvent.Key(2, "long", cut, false)));
+        eventually(
+                "the long value is published in part",
+                this::events,
+                it -> it.contains(new LabEvent.Key(2, "long", cut, false)));
 
         int large = ThoroughMode.times(2, 20); // the watcher backs off for seconds after each
         for (int i = 0; i < 20; i++) {
             put(lab, "large", "x".repeat(i < large ? 1_200_000 : 1));
         }
         put(lab, "last", "v");
-        await(() -> has("last"));
+        eventually("the last key is published", this::events, it -> has(it, "last"));
         long listed = seen.stream().filter(LabEvent.Key.class::isInstance).count();
         long counted = seen.stream()
                 .mapToLong(it -> it instanceof LabEvent.Unlisted(long n) ? n : 0)
@@ -115,15 +124,16 @@ class LabMonitorIT {
     private void aNodeThatWasKilledIsFoundAgain(LiveLab lab) throws InterruptedException {
         var nodes = lab.lab().nodes();
         new KillFault(lab, nodes.getFirst()).inject();
-        await(() -> journal.view().condition("turtle1") == LabEvent.Health.STOPPED);
+        eventually("turtle1 is shown as stopped", this::view, it -> it.condition("turtle1") == LabEvent.Health.STOPPED);
 
         new StartAction(lab, ProgressReporter.silent(), LIMIT).run(nodes);
         put(lab, "again", "v");
-        await(() -> has("again") && journal.view().leader().isPresent());
+        eventually("the new key is published", this::events, it -> has(it, "again"));
+        eventually("the view has a leader", this::view, it -> it.leader().isPresent());
     }
 
-    private boolean has(String key) {
-        return seen.stream()
+    private static boolean has(List<LabEvent> events, String key) {
+        return events.stream()
                 .anyMatch(it -> it instanceof LabEvent.Key told && told.key().equals(key));
     }
 
@@ -132,10 +142,13 @@ class LabMonitorIT {
         assertThat(node.put(key, value).toOptional()).isPresent();
     }
 
-    private void await(BooleanSupplier condition) throws InterruptedException {
-        var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
-        for (long last = 0; !condition.getAsBoolean(); last = journal.poll(last).last()) {
-            assertThat(deadline.isOver()).as("over, after %s", seen).isFalse();
-        }
+    /** The events so far. Polling the journal makes the test a reader, as an open page would be. */
+    private List<LabEvent> events() throws InterruptedException {
+        var _ = journal.poll(0);
+        return seen;
+    }
+
+    private LabViewState view() throws InterruptedException {
+        return journal.poll(0).view();
     }
 }
