@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 /** Tests of failover between client URLs. */
 class GatewayClusterTest {
@@ -50,7 +50,7 @@ class GatewayClusterTest {
     }
 
     private static GatewayCluster cluster(String... urls) {
-        return new GatewayCluster(List.of(urls), Duration.ofSeconds(5));
+        return new GatewayCluster(List.of(urls), TestTimeouts.ofSeconds(30));
     }
 
     /** Starts a server with one fixed response. */

@@ -11,11 +11,11 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 /** Tests that a membership change is sent only once, even if its response is lost. */
 class MemberChangeDeliveryTest {
@@ -57,6 +57,6 @@ class MemberChangeDeliveryTest {
         });
         member.start();
         var url = "http://127.0.0.1:" + member.getAddress().getPort();
-        return new GatewayCluster(List.of(url), Duration.ofSeconds(20));
+        return new GatewayCluster(List.of(url), TestTimeouts.ofSeconds(20));
     }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -16,12 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.http.SimpleHttp.Request;
 import turtlelab.common.tls.Tls;
 
 class SimpleHttpTest {
     private final List<Integer> clientPorts = new CopyOnWriteArrayList<>();
-    private final SimpleHttp http = SimpleHttp.forMembers(Tls.NONE, Duration.ofSeconds(30));
+    private final SimpleHttp http = SimpleHttp.forMembers(Tls.NONE, TestTimeouts.ofSeconds(30));
     private HttpServer server;
     private String url;
 

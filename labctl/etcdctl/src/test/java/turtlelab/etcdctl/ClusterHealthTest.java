@@ -44,7 +44,7 @@ class ClusterHealthTest {
     }
 
     private EtcdctlResult health() {
-        return EtcdctlResult.ours(Map.of(), "--endpoints", one.url(), "cluster-health");
+        return PatientEtcdctl.run(Map.of(), "--endpoints", one.url(), "cluster-health");
     }
 
     private static void healthy(FakeV2Member... members) {
@@ -116,7 +116,7 @@ class ClusterHealthTest {
     }
 
     private String verbose() {
-        return EtcdctlResult.ours(Map.of(), "--endpoints", one.url(), "cluster-health", "--verbose")
+        return PatientEtcdctl.run(Map.of(), "--endpoints", one.url(), "cluster-health", "--verbose")
                 .out();
     }
 
@@ -159,7 +159,7 @@ class ClusterHealthTest {
         };
         var streams = new StdStreams(InputStream.nullInputStream(), new PrintStream(out, true), System.err);
         var program = new V2Program(new CtlContext(streams, Map.of(), time));
-        var words = List.of("--endpoints", one.url(), "cluster-health", "-f");
+        var words = PatientEtcdctl.withTimeouts(Map.of(), List.of("--endpoints", one.url(), "cluster-health", "-f"));
         program.run(V2Subcommand.CLUSTER_HEALTH, program.flags(V2Subcommand.CLUSTER_HEALTH, words));
         var once = "member 1 is healthy: got healthy result from %s\ncluster is healthy\n".formatted(one.url());
         var next = "\nnext check after 10 second...\n\n";
@@ -169,7 +169,7 @@ class ClusterHealthTest {
 
     @Test
     void withoutAListNothingIsKnown() {
-        var etcdctlResult = EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "cluster-health");
+        var etcdctlResult = PatientEtcdctl.run(Map.of(), "--endpoints", UNUSED, "cluster-health");
         assertThat(etcdctlResult.exitCode()).isEqualTo(4);
         assertThat(etcdctlResult.out()).isEqualTo("cluster may be unhealthy: failed to list members\n");
         assertThat(etcdctlResult.err())

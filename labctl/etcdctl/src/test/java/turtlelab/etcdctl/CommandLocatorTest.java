@@ -28,7 +28,7 @@ class CommandLocatorTest {
     @Test
     void aCommandRunsWithItsFlagInFront() throws Exception {
         try (var member = FakeV3Member.healthy()) {
-            assertThat(EtcdctlResult.ours(Map.of(), "--limit", "1", "--endpoints", member.endpoint(), "get", "one"))
+            assertThat(PatientEtcdctl.run(Map.of(), "--limit", "1", "--endpoints", member.endpoint(), "get", "one"))
                     .isEqualTo(new EtcdctlResult(0, "one\nuno\n", ""));
         }
     }

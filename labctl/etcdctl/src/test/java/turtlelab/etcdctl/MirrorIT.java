@@ -54,7 +54,7 @@ class MirrorIT {
     }
 
     private String run(String input, String... args) {
-        var etcdctlResult = EtcdctlResult.ours(V3, input, args(args));
+        var etcdctlResult = PatientEtcdctl.run(V3, input, args(args));
         assertThat(etcdctlResult.exitCode()).as(etcdctlResult.toString()).isZero();
         return etcdctlResult.out();
     }
@@ -72,12 +72,13 @@ class MirrorIT {
         var streams = new StdStreams(InputStream.nullInputStream(), System.out, System.err);
         var args = args("make-mirror", destination);
         args.addAll(List.of(flags));
-        ends.add(Thread.ofVirtual().start(() -> EtcdctlMain.run(args, streams, V3))::interrupt);
+        var line = PatientEtcdctl.withTimeouts(V3, args);
+        ends.add(Thread.ofVirtual().start(() -> EtcdctlMain.run(line, streams, V3))::interrupt);
     }
 
     private void debiansMirror(String... flags) throws Exception {
         var command = new ArrayList<>(List.of(RealComponents.etcdctl()));
-        command.addAll(args("make-mirror", etcd.url()));
+        command.addAll(PatientEtcdctl.withTimeouts(V3, args("make-mirror", etcd.url())));
         command.addAll(List.of(flags));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(V3);
@@ -132,14 +133,14 @@ class MirrorIT {
     void theDestinationHasAUserOfItsOwn(@TempDir Path other) throws Exception {
         try (var guarded = SingleMember.startEtcd(other)) {
             var there = "--endpoints=" + guarded.url();
-            EtcdctlResult.ours(V3, there, "user", "add", "root:pw");
-            assertThat(EtcdctlResult.ours(V3, there, "auth", "enable").exitCode())
+            PatientEtcdctl.run(V3, there, "user", "add", "root:pw");
+            assertThat(PatientEtcdctl.run(V3, there, "auth", "enable").exitCode())
                     .isZero();
             run("", "put", "u/1", "one");
             mirrorTo(guarded.url(), "--prefix=u/", "--dest-user=root", "--dest-password=pw");
             eventually(
                     "the destination has the key",
-                    () -> EtcdctlResult.ours(V3, there, "--user=root:pw", "get", "u/1"),
+                    () -> PatientEtcdctl.run(V3, there, "--user=root:pw", "get", "u/1"),
                     it -> it.out().contains("one"));
         }
     }

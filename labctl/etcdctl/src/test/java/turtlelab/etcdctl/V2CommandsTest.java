@@ -37,7 +37,7 @@ class V2CommandsTest {
     private EtcdctlResult run(Map<String, String> environment, String... args) {
         var all = new ArrayList<>(List.of("--endpoints", member.url()));
         all.addAll(List.of(args));
-        return EtcdctlResult.ours(environment, "", all);
+        return PatientEtcdctl.run(environment, "", all);
     }
 
     @Test
@@ -163,7 +163,7 @@ class V2CommandsTest {
         try (var other = new FakeV2Member()) {
             member.stub("PUT /v2/keys/one", 500, "{\"errorCode\":300}");
             var endpoints = member.url() + "," + other.url();
-            var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
+            var etcdctlResult = PatientEtcdctl.run(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
             assertThat(etcdctlResult.exitCode()).isEqualTo(4);
             assertThat(etcdctlResult.err()).contains(member.url() + " has no leader");
             assertThat(other.requests()).isEmpty();
@@ -174,7 +174,7 @@ class V2CommandsTest {
     void aWriteThatWasNotSentGoesToTheNextEndpoint() {
         member.stub("PUT /v2/keys/one", 200, "{\"action\":\"set\",\"node\":{\"value\":\"1\"}}");
         var endpoints = "http://127.0.0.1:1," + member.url();
-        var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
+        var etcdctlResult = PatientEtcdctl.run(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
         assertThat(etcdctlResult).isEqualTo(new EtcdctlResult(0, "1\n", ""));
     }
 }

@@ -49,7 +49,7 @@ class V2WatchIT {
     private EtcdctlResult run(String... args) {
         var all = new ArrayList<>(List.of("--endpoints", member.url()));
         all.addAll(List.of(args));
-        return EtcdctlResult.ours(V2, "", all);
+        return PatientEtcdctl.run(V2, "", all);
     }
 
     @Test
@@ -85,7 +85,7 @@ class V2WatchIT {
     void aWatchGoesToTheNextMember() {
         member.stub(watch(0), 200, event("set", "new", 9));
         var endpoints = "http://127.0.0.1:1," + member.url();
-        assertThat(EtcdctlResult.ours(V2, "--no-sync", "--endpoints", endpoints, "watch", "k")
+        assertThat(PatientEtcdctl.run(V2, "--no-sync", "--endpoints", endpoints, "watch", "k")
                         .out())
                 .isEqualTo("new\n");
     }
@@ -147,7 +147,7 @@ class V2WatchIT {
                 AsAProcess.class.getName(),
                 "--endpoints",
                 member.url()));
-        command.addAll(List.of(args));
+        command.addAll(PatientEtcdctl.withTimeouts(V2, List.of(args)));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(V2);
         return builder.start();

@@ -16,7 +16,7 @@ class V3CommandsTest {
     @Test
     void getPrintsKeyAndValue() throws Exception {
         try (var member = FakeV3Member.healthy()) {
-            assertThat(EtcdctlResult.ours(Map.of(), "get", "one", "--endpoints", member.endpoint()))
+            assertThat(PatientEtcdctl.run(Map.of(), "get", "one", "--endpoints", member.endpoint()))
                     .isEqualTo(new EtcdctlResult(0, "one\nuno\n", ""));
         }
     }
@@ -25,7 +25,7 @@ class V3CommandsTest {
     void jsonHasPlainUnsignedNumbersAndBase64() throws Exception {
         try (var member = FakeV3Member.healthy()) {
             var etcdctlResult =
-                    EtcdctlResult.ours(Map.of(), "--endpoints=" + member.endpoint(), "get", "one", "-wjson");
+                    PatientEtcdctl.run(Map.of(), "--endpoints=" + member.endpoint(), "get", "one", "-wjson");
             assertThat(etcdctlResult.out()).isEqualTo("""
                             {"header":{"cluster_id":18446744073709551615,"member_id":2,\
                             "revision":3,"raft_term":4},"kvs":[{"key":"b25l",\
@@ -40,7 +40,7 @@ class V3CommandsTest {
         try (var failing = FakeV3Member.failing(Status.UNAVAILABLE);
                 var member = FakeV3Member.healthy()) {
             var endpoints = failing.endpoint() + "," + member.endpoint();
-            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "get", "one")
+            assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", endpoints, "get", "one")
                             .exitCode())
                     .isZero();
         }
@@ -51,7 +51,7 @@ class V3CommandsTest {
         try (var failing = FakeV3Member.failing(Status.UNAVAILABLE);
                 var member = FakeV3Member.healthy()) {
             var endpoints = failing.endpoint() + "," + member.endpoint();
-            var etcdctlResult = EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due");
+            var etcdctlResult = PatientEtcdctl.run(Map.of(), "--endpoints", endpoints, "put", "one", "due");
             assertThat(etcdctlResult.exitCode()).isEqualTo(1);
             assertThat(failing.puts()).isEqualTo(1);
             assertThat(member.puts()).isZero();
@@ -62,7 +62,7 @@ class V3CommandsTest {
     void aPutThatCouldNotConnectGoesToTheNextEndpoint() throws Exception {
         try (var member = FakeV3Member.healthy()) {
             var endpoints = UNUSED + "," + member.endpoint();
-            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
+            assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
                     .isEqualTo(new EtcdctlResult(0, "OK\n", ""));
         }
     }
@@ -72,7 +72,7 @@ class V3CommandsTest {
         try (var paused = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 var member = FakeV3Member.healthy()) {
             var endpoints = "127.0.0.1:" + paused.getLocalPort() + "," + member.endpoint();
-            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
+            assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
                     .isEqualTo(new EtcdctlResult(0, "OK\n", ""));
         }
     }
@@ -83,7 +83,7 @@ class V3CommandsTest {
             var silent = "127.0.0.1:" + slow.getLocalPort();
             var endpoints = silent + "," + UNUSED;
             var limit = "--command-timeout=3s";
-            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, limit, "get", "a")
+            assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", endpoints, limit, "get", "a")
                             .err())
                     .contains(silent + ": no answer: is the node paused or cut off?");
         }
@@ -92,7 +92,7 @@ class V3CommandsTest {
     @Test
     void aMissingLeaderIsNamed() throws Exception {
         try (var failing = FakeV3Member.failing(Status.DEADLINE_EXCEEDED)) {
-            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1"))
+            assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1"))
                     .isEqualTo(new EtcdctlResult(1, "", """
                                     Error: context deadline exceeded
                                     this member has no leader: a majority must run, and reach it
@@ -102,7 +102,7 @@ class V3CommandsTest {
 
     @Test
     void aRefusedConnectionIsNamed() {
-        assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "get", "a")
+        assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", UNUSED, "get", "a")
                         .err())
                 .isEqualTo("""
                         Error: context deadline exceeded
@@ -112,7 +112,7 @@ class V3CommandsTest {
 
     @Test
     void aFlagAndItsVariableConflict() {
-        var etcdctlResult = EtcdctlResult.ours(Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
+        var etcdctlResult = PatientEtcdctl.run(Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
         assertThat(etcdctlResult.exitCode()).isEqualTo(1);
         assertThat(etcdctlResult.err())
                 .isEqualTo("pkg/flags: conflicting environment variable \"ETCDCTL_ENDPOINTS\" is shadowed"
@@ -123,7 +123,7 @@ class V3CommandsTest {
     void theVariableServesForTheFlag() throws Exception {
         try (var member = FakeV3Member.healthy()) {
             var environment = Map.of("ETCDCTL_ENDPOINTS", member.endpoint(), "ETCDCTL_BOGUS", "1");
-            assertThat(EtcdctlResult.ours(environment, "get", "one", "--print-value-only"))
+            assertThat(PatientEtcdctl.run(environment, "get", "one", "--print-value-only"))
                     .isEqualTo(new EtcdctlResult(
                             0, "uno\n", "pkg/flags: unrecognized environment variable ETCDCTL_BOGUS=1\n"));
         }
@@ -131,7 +131,7 @@ class V3CommandsTest {
 
     @Test
     void aBareUrlGetsTheHintToUsePeerUrls() {
-        assertThat(EtcdctlResult.ours(Map.of("ETCDCTL_API", "3"), "member", "add", "n", "http://h:2380")
+        assertThat(PatientEtcdctl.run(Map.of("ETCDCTL_API", "3"), "member", "add", "n", "http://h:2380")
                         .err())
                 .isEqualTo("Error: too many arguments, did you mean --peer-urls=http://h:2380\n");
     }

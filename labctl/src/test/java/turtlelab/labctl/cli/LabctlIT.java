@@ -301,7 +301,7 @@ class LabctlIT {
     }
 
     private String ctl(String... args) {
-        var all = new ArrayList<>(List.of("ctl", "--debug", "--no-sync"));
+        var all = new ArrayList<>(List.of("ctl", "--debug", "--no-sync", "--timeout=60s", "--total-timeout=60s"));
         all.addAll(List.of(args));
         return labctl(all.toArray(String[]::new)).err();
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
 
@@ -23,7 +24,7 @@ class NodeClientTest {
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.start();
-        client = client(Duration.ofSeconds(10));
+        client = client(TestTimeouts.ofSeconds(10));
     }
 
     @AfterEach

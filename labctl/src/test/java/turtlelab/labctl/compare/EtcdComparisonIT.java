@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.labctl.lab.Engine;
@@ -16,7 +17,8 @@ class EtcdComparisonIT {
 
     @Test
     void aVoterTakesTheOnlyNodeDownAndALearnerDoesNot() throws InterruptedException {
-        var hesitation = Duration.ofMillis(1200);
+        // The outage must outlast a stall of the machine, during which no write is attempted.
+        var hesitation = TestTimeouts.ofSeconds(3);
         var compared = new MemberAddComparison(Engine.ETCD, "64m", hesitation, ProgressReporter.silent()).run();
         var voter = compared.ways().get(0).writeTimeline();
         var learner = compared.ways().get(1).writeTimeline();

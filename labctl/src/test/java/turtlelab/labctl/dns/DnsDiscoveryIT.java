@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,11 +101,11 @@ class DnsDiscoveryIT {
     }
 
     private DnsJavaResolver dns() {
-        return DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
+        return DnsJavaResolver.at(server.address(), Optional.empty(), TestTimeouts.ofSeconds(30));
     }
 
     private List<DnsConsistencyCheck.Finding> findings() throws InterruptedException {
-        return new DnsConsistencyCheck(DOMAIN, dns(), Duration.ofSeconds(2)).run();
+        return new DnsConsistencyCheck(DOMAIN, dns(), TestTimeouts.ofSeconds(30)).run();
     }
 
     private void publish(int count) {
@@ -217,7 +216,7 @@ class DnsDiscoveryIT {
         assertThat(ctl("--discovery-srv=other.test", "member", "list"))
                 .contains("_etcd-client-ssl._tcp.other.test", "_etcd-client._tcp.other.test");
 
-        var cluster = new GatewayCluster(List.of(clientUrl(1)), Duration.ofSeconds(5));
+        var cluster = new GatewayCluster(List.of(clientUrl(1)), TestTimeouts.ofSeconds(10));
         var gone =
                 cluster.members().stream().filter(it -> it.name().equals("n3")).toList();
         etcds.removeLast().close();

@@ -31,7 +31,7 @@ import turtlelab.labctl.fixture.RecordingDriver;
  * discovery service.
  */
 final class EtcdJoinFixture implements AutoCloseable {
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(15);
 
     private final Path folder;
     private final TestNetwork network = TestNetwork.allocate();

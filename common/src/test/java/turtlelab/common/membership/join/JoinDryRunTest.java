@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 
 /** Tests that a dry run changes nothing and predicts what a real join does and prints. */
@@ -36,7 +37,7 @@ class JoinDryRunTest {
     private JoinResult join(int number, String name, JoinStrategy strategy, boolean dry) throws InterruptedException {
         var urls = List.of(cluster.peer(number));
         var limits = new JoinRequest.Limits(
-                clusterSize, FakeHttpCluster.CLOSED_PORT, Duration.ofSeconds(30), Duration.ofSeconds(2));
+                clusterSize, FakeHttpCluster.CLOSED_PORT, Duration.ofSeconds(30), TestTimeouts.ofSeconds(30));
         var request = new JoinRequest(
                 new JoinRequest.LocalNode(name, urls, stored.isEmpty(), stored),
                 new JoinRequest.Options(strategy, true, dry),

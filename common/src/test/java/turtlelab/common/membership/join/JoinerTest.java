@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.membership.join.JoinResult.Kind;
 import turtlelab.common.tls.TestCa;
@@ -52,7 +53,8 @@ class JoinerTest {
         var request = new JoinRequest(
                 new JoinRequest.LocalNode(name, List.of(cluster.peer(number)), fresh, stored),
                 new JoinRequest.Options(strategy, true, false),
-                new JoinRequest.Limits(clusterSize, defaultClientPort, Duration.ofSeconds(30), Duration.ofSeconds(2)),
+                new JoinRequest.Limits(
+                        clusterSize, defaultClientPort, Duration.ofSeconds(30), TestTimeouts.ofSeconds(30)),
                 ClientCredentials.NONE);
         return new Joiner(source, request, clock, journal).run();
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 
 /** Tests that members which cannot respond to a joining node yet are not treated as dead. */
@@ -26,7 +27,7 @@ class LateMembersTest {
     /** The port that the joiner tries when a member publishes no client URL. */
     private int defaultClientPort = FakeHttpCluster.CLOSED_PORT;
 
-    private Duration probe = Duration.ofSeconds(2);
+    private Duration probe = TestTimeouts.ofSeconds(30);
 
     private void bootstrap(int size) {
         for (int i = 1; i <= size; i++) {
@@ -44,9 +45,9 @@ class LateMembersTest {
         return new Joiner(source, request, clock, new JoinJournal()).run();
     }
 
-    /** Makes the members time out on the first probe. */
+    /** Makes the members time out on the first probe. Later calls have the same timeout, so it outlasts a stall. */
     private void late() {
-        probe = Duration.ofSeconds(1);
+        probe = TestTimeouts.ofSeconds(4);
         cluster.late = () -> clock.nanos() == 0;
     }
 

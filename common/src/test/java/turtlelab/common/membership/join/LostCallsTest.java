@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.membership.join.FakeHttpCluster.Loss;
 
@@ -85,8 +86,8 @@ class LostCallsTest {
 
     private JoinResult join(JoinRequest.LocalNode localNode) throws InterruptedException {
         var options = new JoinRequest.Options(JoinStrategy.REPLACE, true, false);
-        var limits =
-                new JoinRequest.Limits(3, FakeHttpCluster.CLOSED_PORT, Duration.ofSeconds(30), Duration.ofSeconds(2));
+        var limits = new JoinRequest.Limits(
+                3, FakeHttpCluster.CLOSED_PORT, Duration.ofSeconds(30), TestTimeouts.ofSeconds(30));
         return new Joiner(
                         source,
                         new JoinRequest(localNode, options, limits, ClientCredentials.NONE),

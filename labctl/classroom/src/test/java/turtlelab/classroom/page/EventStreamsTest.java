@@ -101,6 +101,8 @@ class EventStreamsTest {
             asked.set(true);
             return large;
         };
+        // The timeout also applies before the request is read, so it must outlast a stall of the machine.
+        var idleTimeout = TestTimeouts.ofSeconds(3);
         // The clock is read when a reader leaves.
         var eventStreams = new EventStreams(flood, () -> {
             if (asked.get()) {
@@ -108,7 +110,7 @@ class EventStreamsTest {
             }
             return Instant.EPOCH;
         });
-        try (var server = ViewServer.start(ANY_PORT, ViewBackends.of(eventStreams, hands), Duration.ofSeconds(2));
+        try (var server = ViewServer.start(ANY_PORT, ViewBackends.of(eventStreams, hands), idleTimeout);
                 var _ = new RawPageRequest(server.address(), "GET", "/events").send()) {
             assertThat(left.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         }

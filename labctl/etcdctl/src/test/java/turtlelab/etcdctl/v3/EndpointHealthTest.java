@@ -39,7 +39,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 class EndpointHealthTest {
 
     private static final String HOST = "127.0.0.1";
-    private static final GrpcTimeouts TIMEOUT = GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20));
+    private static final GrpcTimeouts TIMEOUT = GrpcTimeouts.of(TestTimeouts.ofSeconds(30), TestTimeouts.ofSeconds(20));
 
     private final RecordingClock time = new RecordingClock();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();

@@ -32,7 +32,7 @@ class NewerEtcdctlFlagsIT {
     }
 
     private static EtcdctlResult run(String line) {
-        var words = line + " --command-timeout 60s --endpoints " + etcd.url();
+        var words = line + " --dial-timeout 60s --command-timeout 60s --endpoints " + etcd.url();
         return EtcdctlResult.ours(Map.of(), words.split(" "));
     }
 

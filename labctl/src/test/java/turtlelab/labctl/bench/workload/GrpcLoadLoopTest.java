@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import turtlelab.api.KVGrpc.KVImplBase;
 import turtlelab.api.PutRequest;
 import turtlelab.api.PutResponse;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.tls.Tls;
 
 class GrpcLoadLoopTest {
@@ -54,7 +55,7 @@ class GrpcLoadLoopTest {
     void onlyAcknowledgedCallsCountAndErrorsAreCountedApart() throws InterruptedException {
         var url = "http://127.0.0.1:" + server.getPort();
         try (var connections = BenchConnections.open(new BenchTargets(List.of(url), Tls.NONE), 2)) {
-            var loop = new GrpcLoadLoop(UnaryLoad.Put.of(4), connections, Duration.ofSeconds(60));
+            var loop = new GrpcLoadLoop(UnaryLoad.Put.of(4), connections, TestTimeouts.ofSeconds(60));
             var bound = new GrpcLoadLoop.Bound(Duration.ofMinutes(2), 30);
             var loadResult = loop.run(bound, _ -> acknowledged.incrementAndGet());
             assertThat(puts).hasValue(30);

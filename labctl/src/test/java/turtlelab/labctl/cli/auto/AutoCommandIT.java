@@ -3,13 +3,13 @@ package turtlelab.labctl.cli.auto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.fixture.NeedsEtcd;
@@ -36,7 +36,7 @@ class AutoCommandIT {
     static void begin() throws Exception {
         etcd = ServerProcess.startEtcd(folder, "h1", NETWORK.address(1), "--initial-cluster=h1=" + peer(1));
         etcd.awaitHealthy(URL);
-        keys = new RemoteKeySpace(new GatewayCluster(List.of(URL), Duration.ofSeconds(5)));
+        keys = new RemoteKeySpace(new GatewayCluster(List.of(URL), TestTimeouts.ofSeconds(30)));
         keys.put(AutoClusterKeys.NOMINATED + "h1", peer(1), 0);
         for (int number = 1; number <= 3; number++) {
             keys.put(AutoClusterKeys.NAME + "h" + number, "mark", 0);

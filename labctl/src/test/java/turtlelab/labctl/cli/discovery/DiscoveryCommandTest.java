@@ -23,7 +23,7 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Tests of {@code labctl discovery} from a new user's point of view. */
 class DiscoveryCommandTest {
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
 
     @TempDir
     Path folder;

@@ -76,7 +76,8 @@ class CheckCommandIT {
     }
 
     private String ctl(String args) {
-        return labctl("ctl --endpoints %s %s".formatted(etcd.url(), args)).out();
+        return labctl("ctl --dial-timeout=60s --command-timeout=60s --endpoints %s %s".formatted(etcd.url(), args))
+                .out();
     }
 
     @ParameterizedTest

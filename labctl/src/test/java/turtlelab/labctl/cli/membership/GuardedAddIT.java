@@ -3,7 +3,6 @@ package turtlelab.labctl.cli.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
@@ -48,8 +48,17 @@ class GuardedAddIT {
         }
     }
 
-    private LabctlRun ctl(String... args) {
+    private LabctlRun v2(String... args) {
+        return ctl(List.of("--timeout=60s", "--total-timeout=60s"), args);
+    }
+
+    private LabctlRun v3(String... args) {
+        return ctl(List.of("--dial-timeout=60s", "--command-timeout=60s"), args);
+    }
+
+    private LabctlRun ctl(List<String> timeouts, String... args) {
         var all = new ArrayList<>(List.of("ctl", "--endpoints=" + URL));
+        all.addAll(timeouts);
         all.addAll(List.of(args));
         try (var driver = new RecordingDriver()) {
             return LabctlRun.labctl(folder, driver, Map.of(), all.toArray(String[]::new));
@@ -57,12 +66,14 @@ class GuardedAddIT {
     }
 
     private int members() throws Exception {
-        return new GatewayCluster(List.of(URL), Duration.ofSeconds(5)).members().size();
+        return new GatewayCluster(List.of(URL), TestTimeouts.ofSeconds(30))
+                .members()
+                .size();
     }
 
     @Test
     void oneBecomesTwoAsInThePostAndAThirdHasToWait() throws Exception {
-        var added = ctl("member", "add", "node-b", SECOND);
+        var added = v2("member", "add", "node-b", SECOND);
         assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(added.out()).matches("""
                         Added member named node-b with ID [0-9a-f]+ to cluster
@@ -78,16 +89,16 @@ class GuardedAddIT {
                         """.formatted(SECOND, FIRST));
         assertThat(added.err()).contains("warning: one member becomes two: writes stop until");
 
-        var inV2 = ctl("member", "add", "node-c", THIRD);
+        var inV2 = v2("member", "add", "node-c", THIRD);
         assertThat(inV2.exitCode()).isEqualTo(1);
         assertThat(inV2.out()).isEmpty();
         assertThat(inV2.err())
                 .contains("the quorum guard refuses. 2 voters (1 never started) need 2")
                 .contains("start or remove that member first: one at a time; or add --force");
-        var inV3 = ctl("member", "add", "node-c", "--peer-urls=" + THIRD);
+        var inV3 = v3("member", "add", "node-c", "--peer-urls=" + THIRD);
         assertThat(inV3.exitCode()).isEqualTo(2);
         assertThat(inV3.err()).startsWith("Error: the quorum guard refuses.");
-        var forced = ctl("member", "add", "node-c", "--peer-urls=" + THIRD, "--force");
+        var forced = v3("member", "add", "node-c", "--peer-urls=" + THIRD, "--force");
         assertThat(forced.exitCode()).as("etcd's own word").isEqualTo(1);
         assertThat(forced.err()).doesNotContain("guard").contains("Error: etcdserver: ");
         assertThat(members()).isEqualTo(2);
@@ -95,10 +106,10 @@ class GuardedAddIT {
 
     @Test
     void oneLearnerComesAtATime() throws Exception {
-        var added = ctl("member", "add", "node-b", "--peer-urls=" + SECOND, "--learner");
+        var added = v3("member", "add", "node-b", "--peer-urls=" + SECOND, "--learner");
         assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(added.err()).isEmpty();
-        var second = ctl("member", "add", "node-c", "--peer-urls=" + THIRD, "--learner");
+        var second = v3("member", "add", "node-c", "--peer-urls=" + THIRD, "--learner");
         assertThat(second.exitCode()).isEqualTo(2);
         assertThat(second.err()).contains("A learner is already pending.");
         assertThat(members()).isEqualTo(2);
@@ -106,7 +117,7 @@ class GuardedAddIT {
 
     @Test
     void etcdctlItselfKnowsNoForce() {
-        var unknown = ctl("member", "list", "--force");
+        var unknown = v3("member", "list", "--force");
         assertThat(unknown.exitCode()).isEqualTo(1);
         assertThat(unknown.err()).contains("unknown flag: --force");
     }

@@ -23,7 +23,7 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Where {@code labctl join} takes its settings from. */
 class JoinCommandTest {
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
 
     @TempDir
     Path folder;

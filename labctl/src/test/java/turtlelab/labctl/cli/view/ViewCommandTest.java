@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,14 +21,33 @@ class ViewCommandTest {
     @TempDir
     Path folder;
 
+    /** A clock that advances only by the command's own pauses, so a stalled machine cannot use up {@code --for}. */
+    private static final class CommandClock implements Clock {
+        private final Thread command = Thread.currentThread();
+        private final AtomicLong nanos = new AtomicLong();
+
+        @Override
+        public long nanos() {
+            return nanos.get();
+        }
+
+        @Override
+        public void pause(Duration length) throws InterruptedException {
+            SYSTEM.pause(length);
+            if (Thread.currentThread().equals(command)) {
+                nanos.addAndGet(length.toNanos());
+            }
+        }
+    }
+
     private LabctlRun view(String line) {
         var words = ("view " + line).split(" ", -1);
-        return LabctlRun.labctl(folder, new RecordingDriver(), Clock.SYSTEM, words);
+        return LabctlRun.labctl(folder, new RecordingDriver(), new CommandClock(), words);
     }
 
     @Test
     void withoutALabItSaysSoAndLeavesNothing() {
-        var view = view("--terminal --for 1s");
+        var view = view("--terminal --for 300ms");
 
         assertThat(view.out()).matches("\\d\\d:\\d\\d:\\d\\d No lab exists.\n");
         assertThat(folder.resolve(".lab")).doesNotExist();

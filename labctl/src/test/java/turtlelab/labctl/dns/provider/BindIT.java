@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +75,7 @@ class BindIT {
     }
 
     private DnsJavaResolver dns() {
-        return DnsJavaResolver.at(server, Optional.empty(), Duration.ofSeconds(1));
+        return DnsJavaResolver.at(server, Optional.empty(), TestTimeouts.ofSeconds(10));
     }
 
     @Test

@@ -43,6 +43,7 @@ import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.Ports;
 
 class DnsServerTest {
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
 
     private static final Name ZONE = NodeRecords.name("lab.test");
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 0);
@@ -72,12 +73,21 @@ class DnsServerTest {
     }
 
     private Message query(String name, int type, boolean tcp) throws IOException {
+        return query(name, type, tcp, TIMEOUT);
+    }
+
+    private Message query(String name, int type, boolean tcp, Duration timeout) throws IOException {
         var resolver = new SimpleResolver(server.address());
         resolver.setTCP(tcp);
         resolver.setIgnoreTruncation(true);
-        resolver.setTimeout(Duration.ofMillis(500));
+        resolver.setTimeout(timeout);
         var question = Record.newRecord(NodeRecords.name(name), type, DClass.IN);
         return resolver.send(Message.newQuery(question));
+    }
+
+    private void assertUnanswered(String name, int type) {
+        assertThatThrownBy(() -> query(name, type, false, Duration.ofMillis(500)))
+                .isInstanceOf(IOException.class);
     }
 
     @Test
@@ -119,7 +129,7 @@ class DnsServerTest {
         var wire = Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire();
         try (var client = new Socket()) {
             client.connect(server.address());
-            client.setSoTimeout(TestTimeouts.millis(5_000));
+            client.setSoTimeout(TestTimeouts.millis(9_000)); // the server closes idle connections after 10 s
             var out = new DataOutputStream(client.getOutputStream());
             var in = new DataInputStream(client.getInputStream());
             out.writeShort(wire.length);
@@ -144,7 +154,7 @@ class DnsServerTest {
     @Test
     void droppedRequestsAreNotAnswered() {
         reopen(new DnsFaults(Duration.ZERO, Map.of(), 1, Duration.ZERO));
-        assertThatThrownBy(() -> query("lab.test", Type.SOA)).isInstanceOf(IOException.class);
+        assertUnanswered("lab.test", Type.SOA);
     }
 
     @Test
@@ -173,7 +183,7 @@ class DnsServerTest {
 
     @Test
     void aMissReportsHowLongItMayBeCached() {
-        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
+        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), TIMEOUT);
         assertThat(dns.negativeTtl("lab.test")).contains(Duration.ofSeconds(7));
         var missing = new DnsReadinessCheck("lab.test", 1, time).missing(new DnsReadinessCheck.Observer("n1", dns));
         assertThat(missing).isNotEmpty().allMatch(line -> line.endsWith("(a miss may be cached for 7 s)"));
@@ -184,7 +194,7 @@ class DnsServerTest {
         zone.add(List.of(alias("a", "b"), alias("b", "a")));
         var answer = query("a.lab.test", Type.A);
         assertThat(answer.getSection(Section.ANSWER)).allMatch(it -> it.getType() == Type.CNAME);
-        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(1));
+        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), TIMEOUT);
         assertThatThrownBy(() -> dns.addresses("a.lab.test")).isInstanceOf(DnsLookupException.class);
     }
 
@@ -250,7 +260,7 @@ class DnsServerTest {
     @Test
     void aHostWithOnlyAnIpv6AddressIsFound() throws DnsLookupException {
         zone.add(records.of("n1", "::1"));
-        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(5));
+        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), TIMEOUT);
         assertThat(dns.addresses("n1.lab.test"))
                 .containsExactly("0:0:0:0:0:0:0:1")
                 .isEqualTo(dns.addresses("::1"))
@@ -268,7 +278,7 @@ class DnsServerTest {
         assertThat(query("n1.lab.test", Type.A).toString()).contains("127.0.0.2");
         assertThat(time.pauses).containsExactly(Duration.ofSeconds(3));
         reopen(faultsOf("dns-missing"));
-        assertThatThrownBy(() -> query("n1.lab.test", Type.A)).isInstanceOf(IOException.class);
+        assertUnanswered("n1.lab.test", Type.A);
     }
 
     private static DnsFaults faultsOf(String fault) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -180,8 +179,12 @@ class BugReportIT {
         var lab = TestLabs.live(TestLabs.threeTurtles(network), recording, folder);
         var report = new BugReport(
                         folder.resolve("lab.yaml"), new LabFolder(folder.resolve(".lab")), environment, "1.2")
-                .collect(() -> lab, Duration.ofSeconds(5));
-        assertThat(report).contains("--- vagrant --version", "(incomplete after 5 s)", "labctl 1.2");
+                .collect(() -> lab, TestTimeouts.ofSeconds(5));
+        assertThat(report)
+                .contains(
+                        "--- vagrant --version",
+                        "(incomplete after %d s)".formatted(TestTimeouts.seconds(5)),
+                        "labctl 1.2");
         assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).map(ProcessHandle::onExit).stream())
                 .allSatisfy(exit -> assertThat(exit).succeedsWithin(TestTimeouts.ofSeconds(10)));
     }

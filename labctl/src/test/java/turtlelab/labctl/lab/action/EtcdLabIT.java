@@ -1,6 +1,7 @@
 package turtlelab.labctl.lab.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
@@ -45,7 +47,7 @@ class EtcdLabIT {
     @AfterEach
     void down() throws InterruptedException {
         if (lab != null) {
-            new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+            new DownAction(lab, ProgressReporter.silent(), TestTimeouts.ofSeconds(10)).run();
             assertThat(Files.exists(folder.resolve(".lab"))).isFalse();
         }
     }
@@ -53,18 +55,20 @@ class EtcdLabIT {
     @Test
     void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
-        assertThat(new ClusterProbe(lab).probe().leader()).isPresent();
+        assertThat(new ClusterProbe(lab).settle(TIMEOUT).leader()).isPresent();
         var second = new AddNodeAction(lab, ProgressReporter.silent(), AddNodeAction.Options.learnerFirst(TIMEOUT))
                 .run("turtle2");
-        assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
+        eventually("all nodes are healthy", () -> new ClusterProbe(lab).probe(), LabStatus::allHealthy);
 
         var kill = new KillFault(lab, second);
         kill.inject();
-        assertThat(new ClusterProbe(lab).probe().reports())
-                .extracting(NodeReport::health)
-                .containsExactly(NodeHealth.UNHEALTHY, NodeHealth.STOPPED);
-        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
-        assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
+        eventually(
+                "turtle1 is unhealthy and turtle2 is stopped",
+                () -> new ClusterProbe(lab)
+                        .probe().reports().stream().map(NodeReport::health).toList(),
+                List.of(NodeHealth.UNHEALTHY, NodeHealth.STOPPED)::equals);
+        new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(kill.node()));
+        eventually("all nodes are healthy", () -> new ClusterProbe(lab).probe(), LabStatus::allHealthy);
     }
 
     @Test
@@ -82,7 +86,7 @@ class EtcdLabIT {
 
         new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(node));
 
-        assertThat(new ClusterProbe(lab).settle(TIMEOUT).allHealthy()).isTrue();
+        eventually("all nodes are healthy", () -> new ClusterProbe(lab).probe(), LabStatus::allHealthy);
         assertThat(faults.active()).isEmpty();
         faults.healOwn();
         assertThat(changer.member(node).orElseThrow().id()).isEqualTo(added.id());

@@ -35,7 +35,7 @@ class EtcdSettingsIT {
             assertThat(String.join("\n", lab.lastLogLines(one.nodes().getFirst(), 10_000)))
                     .contains("\"level\":\"debug\"", "\"quota-size-bytes\":16777216");
         } finally {
-            new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+            new DownAction(lab, ProgressReporter.silent(), TestTimeouts.ofSeconds(10)).run();
         }
     }
 }

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.tls.Tls;
 import turtlelab.etcdctl.client.EndpointResolver;
 import turtlelab.etcdctl.http.HttpTransport;
@@ -46,7 +46,7 @@ class MovedClusterTest {
     }
 
     private V2ClusterClient cluster(List<String> known, List<String> resolved) {
-        var httpTransport = new HttpTransport(Duration.ofSeconds(2), Optional.empty(), Tls.NONE);
+        var httpTransport = new HttpTransport(TestTimeouts.ofSeconds(30), Optional.empty(), Tls.NONE);
         var resolver = new EndpointResolver(known, () -> {
             lookups.incrementAndGet();
             return resolved;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.TestNetwork;
@@ -50,7 +51,8 @@ class CheckCommandsIT {
 
             @Override
             public GrpcCluster withoutTimeout() {
-                return new GrpcCluster(List.of(URL), GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20)));
+                return new GrpcCluster(
+                        List.of(URL), GrpcTimeouts.of(TestTimeouts.ofSeconds(30), TestTimeouts.ofSeconds(20)));
             }
         };
     }

@@ -15,12 +15,13 @@ import turtlelab.api.LeaseGrantRequest;
 import turtlelab.api.LeaseGrantResponse;
 import turtlelab.api.LeaseGrpc;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.client.GrpcTimeouts;
 
 class CtlSessionTest {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = TestTimeouts.ofSeconds(30);
     private final AtomicInteger grants = new AtomicInteger();
 
     @Test

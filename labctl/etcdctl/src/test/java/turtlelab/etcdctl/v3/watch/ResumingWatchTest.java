@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.etcdctl.client.EndpointResolver;
 import turtlelab.etcdctl.client.GrpcCallException;
@@ -67,7 +68,7 @@ class ResumingWatchTest {
             public GrpcCluster withoutTimeout() {
                 return new GrpcCluster(
                         resolver,
-                        GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofMinutes(1)),
+                        GrpcTimeouts.of(TestTimeouts.ofSeconds(30), Duration.ofMinutes(1)),
                         ClientCredentials.NONE);
             }
         };

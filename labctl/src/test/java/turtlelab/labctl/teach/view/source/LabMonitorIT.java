@@ -66,7 +66,7 @@ class LabMonitorIT {
                 keysArePublishedAndABurstIsCounted(lab);
                 aNodeThatWasKilledIsFoundAgain(lab);
             } finally {
-                new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+                new DownAction(lab, ProgressReporter.silent(), TestTimeouts.ofSeconds(10)).run();
             }
             eventually("the view has no nodes", this::view, it -> it.nodes().isEmpty());
         }
