@@ -69,9 +69,12 @@ class SrvEndpointsTest {
     }
 
     private double firsts(List<SrvTarget> targets, String host) {
-        var first = IntStream.range(0, DRAWS)
-                .filter(_ -> endpoints.ordered(targets).getFirst().host().equals(host))
-                .count();
+        int first = 0;
+        for (int draw = 0; draw < DRAWS; draw++) {
+            if (endpoints.ordered(targets).getFirst().host().equals(host)) {
+                first++;
+            }
+        }
         return (double) first / DRAWS;
     }
 

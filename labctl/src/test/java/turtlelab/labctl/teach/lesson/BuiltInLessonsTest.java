@@ -67,12 +67,15 @@ class BuiltInLessonsTest {
                 .map(RawLesson::parse)
                 .toList();
 
-        assertThat(lessons.stream()
-                        .filter(it -> it.steps().stream()
-                                .allMatch(step ->
-                                        LessonMarkdown.commands(step.text()).isEmpty()))
-                        .map(Lesson::track))
+        assertThat(lessons)
+                .filteredOn(BuiltInLessonsTest::showsNoCommand)
+                .map(Lesson::track)
                 .containsAll(lessons.stream().map(Lesson::track).toList());
+    }
+
+    private static boolean showsNoCommand(Lesson lesson) {
+        return lesson.steps().stream()
+                .allMatch(step -> LessonMarkdown.commands(step.text()).isEmpty());
     }
 
     @Test

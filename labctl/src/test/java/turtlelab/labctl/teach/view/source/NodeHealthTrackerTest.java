@@ -23,7 +23,7 @@ class NodeHealthTrackerTest {
 
     private void respond(long leader, boolean full) {
         var status = new NodeStatus(1, leader, 4, 9, 8, 5, false, "3.4", false, full, 0);
-        healthTracker.onStatus(status, Optional.of("t" + leader).filter(_ -> leader != 0));
+        healthTracker.onStatus(status, leader == 0 ? Optional.empty() : Optional.of("t" + leader));
     }
 
     private static LabEvent.Node node(Health health, String reason) {
