@@ -7,9 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.FixedAddressLock;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -17,7 +16,7 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 
 /** Tests of a lab without a {@code lab.yaml}, and of creating that file. */
-@ExtendWith(FixedAddressLock.class)
+@UsesFixedAddresses
 class DefaultLabIT {
 
     @TempDir

@@ -7,17 +7,16 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.common.base.FixedAddressLock;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Several labs on one machine. */
-@ExtendWith(FixedAddressLock.class)
+@UsesFixedAddresses
 class SeatArgumentsIT {
     @TempDir
     Path folder;

@@ -15,14 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.FixedAddressLock;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
 
 /** Tests of containers whose network the host cannot reach, with a fake podman. */
-@ExtendWith(FixedAddressLock.class)
+@UsesFixedAddresses
 class PublishedPortsIT {
 
     private static final NodeSpec A = new NodeSpec("node-a", "127.0.10.11", "10.10.200.11");

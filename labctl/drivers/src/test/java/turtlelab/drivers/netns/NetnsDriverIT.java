@@ -14,10 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.FixedAddressLock;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
@@ -25,7 +24,7 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 
 /** Tests with real namespaces, on a subnet that no lab uses. */
-@ExtendWith(FixedAddressLock.class)
+@UsesFixedAddresses
 class NetnsDriverIT {
 
     private static final NodeSpec ONE = new NodeSpec("turtle1", "127.0.0.12", "10.231.7.2");

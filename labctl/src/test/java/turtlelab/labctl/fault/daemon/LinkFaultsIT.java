@@ -17,12 +17,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.FixedAddressLock;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.local.PidFile;
 import turtlelab.labctl.fault.FaultInjector;
@@ -48,7 +47,7 @@ class LinkFaultsIT {
     /** Here the firewall implements cuts and packet loss, if nft is installed. */
     @Nested
     @Tag(LongTags.EXTENDED)
-    @ExtendWith(FixedAddressLock.class)
+    @UsesFixedAddresses
     class WithNamespaces extends Effects {
         WithNamespaces() {
             super("netns");

@@ -10,17 +10,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.FixedAddressLock;
 import turtlelab.common.fixture.TestNetwork;
+import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.drivers.docker.DockerDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 
 /** Tests of the check for containers that publish their ports. */
-@ExtendWith(FixedAddressLock.class)
+@UsesFixedAddresses
 class AddressCheckIT {
     private static final LoopbackAddresses MAC = new LoopbackAddresses(true, "127.0.0.1"::equals);
 
