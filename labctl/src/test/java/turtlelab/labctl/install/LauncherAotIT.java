@@ -31,11 +31,11 @@ class LauncherAotIT {
     void aCheckoutThatIsBuilt() throws IOException {
         for (var name : List.of(
                 "bin/launch",
-                "launcher/rehearse",
+                "launcher/train-aot",
                 "launcher/freshness",
                 "launcher/flags",
                 "launcher/lock",
-                "launcher/meanwhile")) {
+                "launcher/with-progress")) {
             write("labctl/" + name, Files.readString(Path.of(name)));
         }
         write("labctl/bin/find-java", "#!/bin/sh\necho '" + root + "/jdk'\n");
@@ -51,7 +51,7 @@ class LauncherAotIT {
 
         assertThat(launch("").out()).contains("Main").doesNotContain(USES_CACHE);
 
-        assertThat(run(ShellCommand.of("cat", postponed)).out()).contains("rehearse later node turtled Rehearsal");
+        assertThat(run(ShellCommand.of("cat", postponed)).out()).contains("train-aot later node turtled Rehearsal");
     }
 
     @Test

@@ -32,7 +32,7 @@ class LauncherIT {
     }
 
     private String called(String path, Path program) {
-        return run(Map.of("PATH", path), "called", "labctl", program.toString())
+        return run(Map.of("PATH", path), "command-name", "labctl", program.toString())
                 .out()
                 .strip();
     }
@@ -62,7 +62,7 @@ class LauncherIT {
         var log = folder.resolve("log");
         var output = run(
                 Map.of(),
-                "meanwhile",
+                "with-progress",
                 "building",
                 log.toString(),
                 "sh",
@@ -79,7 +79,7 @@ class LauncherIT {
         var line = "[INFO] Downloaded from central: https://a.test/b/c-1.jar (2 MB at 1 MB/s)\n";
         var log = Files.writeString(folder.resolve("log"), line);
         var script = "log=$0; eval \"$(sed -n '/^at()/,/^}/p' \"$1\")\"; at";
-        var step = ShellCommand.of("sh", "-c", script, "" + log, SCRIPTS + "/meanwhile");
+        var step = ShellCommand.of("sh", "-c", script, "" + log, SCRIPTS + "/with-progress");
         assertThat(new LocalShell(TestTimeouts.ofSeconds(20)).run(step).out()).isEqualTo(", fetching c-1.jar\n");
     }
 
