@@ -19,6 +19,7 @@ import turtlelab.common.base.Json;
 import turtlelab.common.client.MetricSample;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.http.SimpleHttp;
 
 /** The flags, endpoints and fields that etcd 3.5 to 3.7 have added. */
@@ -27,11 +28,12 @@ class CurrentEtcdIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private TestNode node;
 
     @BeforeEach
     void create() {
-        node = new TestNode(folder, 233, 1);
+        node = new TestNode(folder, network, 1);
     }
 
     @AfterEach
@@ -67,7 +69,7 @@ class CurrentEtcdIT {
 
     @Test
     void withoutALeaderANodeIsLiveButNotReadyOnItsMetricsPort() throws Exception {
-        node.start(node.entry() + "," + new TestNode(folder, 233, 2).entry(), "--listen-metrics-urls=" + url(2381));
+        node.start(node.entry() + "," + new TestNode(folder, network, 2).entry(), "--listen-metrics-urls=" + url(2381));
 
         assertThat(status(url(2381) + "/livez")).isEqualTo(200);
         assertThat(status(url(2381) + "/health?serializable=true")).isEqualTo(200);
@@ -84,7 +86,7 @@ class CurrentEtcdIT {
 
     @Test
     void peerTrafficAndRpcLatencyAreMeasured() throws Exception {
-        try (var other = new TestNode(folder, 233, 2)) {
+        try (var other = new TestNode(folder, network, 2)) {
             var cluster = node.entry() + "," + other.entry();
             other.start(cluster);
             node.start(cluster, "--metrics=extensive");

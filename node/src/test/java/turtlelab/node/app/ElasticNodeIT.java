@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /** Tests nodes that join in one step: member add, start, catch-up, promotion. */
@@ -22,6 +22,7 @@ class ElasticNodeIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final List<TestNode> nodes = new ArrayList<>();
 
     @AfterEach
@@ -32,13 +33,13 @@ class ElasticNodeIT {
     }
 
     private TestNode node(int number) {
-        var node = new TestNode(folder, 61, number);
+        var node = new TestNode(folder, network, number);
         nodes.add(node);
         return node;
     }
 
     private void bootstrap() throws Exception {
-        var list = new TestNode(folder, 61, 1).entry();
+        var list = new TestNode(folder, network, 1).entry();
         node(1).start(list);
         eventually(nodes.getFirst()::healthy);
         nodes.getFirst().put("colour", "red");
@@ -53,7 +54,7 @@ class ElasticNodeIT {
     @Test
     void aNewNodeJoinsAsALearnerAndIsPromoted() throws Exception {
         bootstrap();
-        var seeds = "--seeds=http://" + TestFork.address(61, 1) + ":2379";
+        var seeds = "--seeds=http://" + network.address(1) + ":2379";
         var begin = System.nanoTime();
         node(2).start("", seeds, "--join-strategy=add");
         eventually(() -> voters().size() == 2);
@@ -70,13 +71,13 @@ class ElasticNodeIT {
                 .hasMessageStartingWith("cluster join failed: cluster is already full with 2 members: raise");
         assertThatThrownBy(() -> node(4).start("", seeds, "--join-strategy=prepare"))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageContaining("no member entry is prepared for http://" + TestFork.address(61, 4) + ":2380");
+                .hasMessageContaining("no member entry is prepared for http://" + network.address(4) + ":2380");
         assertThat(voters()).hasSize(2);
     }
 
     /** What the first node's metrics say of its connection. */
     private boolean seesTheOther() {
-        var cluster = new GatewayCluster(List.of("http://" + TestFork.address(61, 1) + ":2379"), Duration.ofSeconds(2));
+        var cluster = new GatewayCluster(List.of("http://" + network.address(1) + ":2379"), Duration.ofSeconds(2));
         var other = nodes.getLast().node().replica().self().value();
         return cluster.activePeers().getOrDefault(other, false);
     }
@@ -87,7 +88,7 @@ class ElasticNodeIT {
         bootstrap();
         for (var flag : List.of(
                 "--discovery-srv=nowhere.invalid",
-                "--discovery=http://" + TestFork.address(61, 9) + ":1/v2/keys/disc/none")) {
+                "--discovery=http://" + network.address(9) + ":1/v2/keys/disc/none")) {
             nodes.getFirst().close();
             nodes.getFirst().start("", flag);
             eventually(nodes.getFirst()::healthy);
@@ -97,11 +98,11 @@ class ElasticNodeIT {
 
     @Test
     void seedsFailWithoutARunningCluster() {
-        assertThatThrownBy(() -> node(1).start(
-                                "", "--seeds=http://" + TestFork.address(61, 9) + ":2379", "--join-strategy=replace"))
+        assertThatThrownBy(() ->
+                        node(1).start("", "--seeds=http://" + network.address(9) + ":2379", "--join-strategy=replace"))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith("cluster join failed: Cluster is down. A new node cannot join now.")
-                .hasMessageContaining("seeds http://" + TestFork.address(61, 9) + ":2379");
+                .hasMessageContaining("seeds http://" + network.address(9) + ":2379");
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
 
 /** Tests that jetcd keeps leases alive on full nodes until it closes. The tests mostly wait. */
@@ -38,6 +39,7 @@ final class JetcdLeaseIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -47,7 +49,7 @@ final class JetcdLeaseIT {
 
     @Test
     void aLeaseThatIsKeptAliveOutlivesItsTtlAndItsLeader() throws Exception {
-        var nodes = start(76, 3);
+        var nodes = start(3);
         var client = client(nodes);
         var lease = keptAlive(client);
         var key = bytes("here");
@@ -65,7 +67,7 @@ final class JetcdLeaseIT {
 
     @Test
     void aLockAndAnElectionPassOnWhenTheirHolderIsGone() throws Exception {
-        var nodes = start(77, 1);
+        var nodes = start(1);
         var holder = client(nodes);
         var held = keptAlive(holder);
         wait(holder.getLockClient().lock(bytes("lock"), held));
@@ -124,7 +126,7 @@ final class JetcdLeaseIT {
         return status.leader().equals(status.self());
     }
 
-    private List<TestNode> start(int network, int count) throws Exception {
+    private List<TestNode> start(int count) throws Exception {
         var nodes = IntStream.rangeClosed(1, count)
                 .mapToObj(i -> running.add(new TestNode(directory, network, i)))
                 .toList();

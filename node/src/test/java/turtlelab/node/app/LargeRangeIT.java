@@ -32,6 +32,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 
 /** A range that is larger than the node's whole heap. */
 class LargeRangeIT {
@@ -48,7 +49,7 @@ class LargeRangeIT {
 
     @BeforeAll
     static void fill(@TempDir Path folder) throws Exception {
-        address = new TestNode(folder, 234, 1);
+        address = new TestNode(folder, TestNetwork.allocate(), 1);
         process = ServerProcess.startTurtled(folder.resolve("log"), Map.of("TURTLED_HEAP", "96m"), address.flags(""));
         eventually(() -> process.output().contains("published"));
         channel = GrpcChannels.to(address.clientUrl(), ClientCredentials.NONE)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.consensus.RaftRole;
@@ -53,15 +53,17 @@ final class LearnerIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @Test
     @NeedsProgram("etcdctl")
     void aLearnerServesOnlySerializableReadsAndStatusUntilPromoted() throws Exception {
         try (var running = new Closer()) {
-            var voter = running.add(new TestNode(directory, 78, 1));
+            var voter = running.add(new TestNode(directory, network, 1));
             voter.start(voter.entry());
             eventually(voter::healthy);
             voter.v3("/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}");
-            var learner = running.add(new TestNode(directory, 78, 2));
+            var learner = running.add(new TestNode(directory, network, 2));
             voter.node().members().add(List.of(learner.peerUrl()), true).join();
             learner.start(voter.entry() + "," + learner.entry(), "--initial-cluster-state=existing");
             eventually(() -> learner.node().replica().status().role() == RaftRole.LEARNER);
@@ -90,9 +92,9 @@ final class LearnerIT {
     @Test
     void aJoiningMemberGivesNoMemberListBeforeItIsInIt() throws Exception {
         // It advertises a port on which it does not listen, so it never receives the log.
-        var unreachable = "http://" + TestFork.address(78, 4) + ":2381";
-        try (var voter = new TestNode(directory, 78, 3);
-                var joiner = new TestNode(directory, 78, 4).reachedAt(unreachable)) {
+        var unreachable = "http://" + network.address(4) + ":2381";
+        try (var voter = new TestNode(directory, network, 3);
+                var joiner = new TestNode(directory, network, 4).reachedAt(unreachable)) {
             voter.start(voter.entry());
             eventually(voter::healthy);
             voter.node().members().add(List.of(unreachable), true).join();

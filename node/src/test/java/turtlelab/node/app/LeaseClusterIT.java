@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
 import turtlelab.node.replica.Replica;
 
@@ -20,6 +21,7 @@ final class LeaseClusterIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -29,7 +31,7 @@ final class LeaseClusterIT {
 
     @Test
     void anExpiredLeaseTakesItsKeysInOneRevisionOnEveryMember() throws Exception {
-        var nodes = start(70, 3);
+        var nodes = start(3);
         var follower = nodes.stream().filter(node -> !leads(node)).findFirst().orElseThrow();
         assertThat(follower.v3("/lease/grant", "{\"TTL\":1,\"ID\":7}")).contains("\"TTL\":\"1\"");
         for (var key : List.of("YQ==", "Yg==", "Yw==")) {
@@ -48,8 +50,7 @@ final class LeaseClusterIT {
     @Test
     void aKeepaliveAtAFollowerIsForwardedToTheLeader() throws Exception {
 
-        var follower =
-                start(70, 2).stream().filter(it -> !leads(it)).findFirst().orElseThrow();
+        var follower = start(2).stream().filter(it -> !leads(it)).findFirst().orElseThrow();
         follower.v3("/lease/grant", "{\"TTL\":600,\"ID\":7}");
 
         assertThat(follower.v3("/lease/keepalive", "{\"ID\":7}")).contains("\"TTL\":\"600\"");
@@ -57,7 +58,7 @@ final class LeaseClusterIT {
 
     @Test
     void aNewLeaderResetsALeaseToItsFullTtl() throws Exception {
-        var nodes = start(71, 3);
+        var nodes = start(3);
         var old = nodes.stream().filter(LeaseClusterIT::leads).findFirst().orElseThrow();
         var heir = nodes.stream().filter(node -> node != old).findFirst().orElseThrow();
         heir.v3("/lease/grant", "{\"TTL\":20,\"ID\":7}");
@@ -72,7 +73,7 @@ final class LeaseClusterIT {
 
     @Test
     void leasesAndTheirKeysOutliveARestart() throws Exception {
-        var node = start(72, 1).getFirst();
+        var node = start(1).getFirst();
         node.v3("/lease/grant", "{\"TTL\":600,\"ID\":7}");
         node.v3("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}");
         node.v3("/kv/put", "{\"key\":\"Yg==\",\"lease\":7}");
@@ -89,7 +90,7 @@ final class LeaseClusterIT {
 
     @Test
     void aSnapshotCarriesLeasesAndTheirKeys() throws Exception {
-        var nodes = IntStream.rangeClosed(1, 3).mapToObj(i -> node(73, i)).toList();
+        var nodes = IntStream.rangeClosed(1, 3).mapToObj(i -> node(i)).toList();
         for (var node : nodes) {
             node.start(list(nodes), "--snapshot-count=20");
         }
@@ -145,9 +146,8 @@ final class LeaseClusterIT {
         return node.node().replica();
     }
 
-    private List<TestNode> start(int network, int count) throws Exception {
-        var nodes =
-                IntStream.rangeClosed(1, count).mapToObj(i -> node(network, i)).toList();
+    private List<TestNode> start(int count) throws Exception {
+        var nodes = IntStream.rangeClosed(1, count).mapToObj(i -> node(i)).toList();
         for (var node : nodes) {
             node.start(list(nodes));
         }
@@ -155,7 +155,7 @@ final class LeaseClusterIT {
         return nodes;
     }
 
-    private TestNode node(int network, int number) {
+    private TestNode node(int number) {
         return running.add(new TestNode(directory, network, number));
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.maintenance.DamagedState;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.Closer;
@@ -39,6 +40,7 @@ final class MaintenanceClusterIT {
     @TempDir
     Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -48,7 +50,7 @@ final class MaintenanceClusterIT {
 
     @Test
     void aMemberWhoseDataWasDamagedIsFoundAndWritesAreRefused() throws Exception {
-        var nodes = start(40, CHECKED);
+        var nodes = start(CHECKED);
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
         var second = nodes.get(1);
         var id = second.node().replica().self();
@@ -81,7 +83,7 @@ final class MaintenanceClusterIT {
     /** Simulates on a running member what a badly timed crash could do. */
     @Test
     void aMemberThatHasAppliedAWriteTwiceIsFoundWhileItRuns() throws Exception {
-        var nodes = start(43, CHECKED);
+        var nodes = start(CHECKED);
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
         var third = nodes.getLast().node().replica();
         eventually(() -> third.state().kv().revision() == 2);
@@ -109,7 +111,7 @@ final class MaintenanceClusterIT {
 
     @Test
     void theLastOfThreeForcesANewClusterWithItsDataAndGrowsAgain() throws Exception {
-        var nodes = start(41);
+        var nodes = start();
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
         var last = nodes.getLast();
         eventually(() -> last.node().replica().state().kv().revision() == 2);
@@ -122,7 +124,7 @@ final class MaintenanceClusterIT {
         assertThat(last.node().replica().state().kv().revision()).isEqualTo(2);
         assertThat(put(last, "k2")).isInstanceOf(ApplyResult.Kv.class);
 
-        var fourth = running.add(new TestNode(directory, 41, 4));
+        var fourth = running.add(new TestNode(directory, network, 4));
         var added = last.node().members().add(List.of(fourth.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Response.Changed.class);
         fourth.start(last.entry() + "," + fourth.entry(), "--initial-cluster-state=existing");
@@ -140,7 +142,7 @@ final class MaintenanceClusterIT {
         return new Command.Write(new Operation.Put(Bytes.utf8(key), value, 0, false, false, false));
     }
 
-    private List<TestNode> start(int network, String... more) throws Exception {
+    private List<TestNode> start(String... more) throws Exception {
         var nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(i -> running.add(new TestNode(directory, network, i)))
                 .toList();

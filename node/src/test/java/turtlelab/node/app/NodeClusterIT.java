@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.member.MemberService.Response;
@@ -31,6 +31,7 @@ final class NodeClusterIT {
     @TempDir
     Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -40,7 +41,7 @@ final class NodeClusterIT {
 
     @Test
     void aSingleNodeLeadsItselfAndItsFreshV2IndexIsThree() throws Exception {
-        var node = start(10, 1).getFirst();
+        var node = start(1).getFirst();
         eventually(() -> node.node().replica().state().clusterVersion().equals("3.4.0"));
         assertThat(node.header("/v2/keys/", "X-Etcd-Index")).contains("3");
         assertThat(node.put("one", "uno")).isTrue();
@@ -49,7 +50,7 @@ final class NodeClusterIT {
 
     @Test
     void aValueWrittenAtAnyOfThreeIsReadAtEvery() throws Exception {
-        var nodes = start(11, 3);
+        var nodes = start(3);
         for (var node : nodes) {
             assertThat(node.put(node.name(), "v-" + node.name())).isTrue();
         }
@@ -60,7 +61,7 @@ final class NodeClusterIT {
 
     @Test
     void twoOfThreeGoOnAndTheThirdCatchesUpWhenItIsBack() throws Exception {
-        var nodes = start(12, 3);
+        var nodes = start(3);
         var leader = leader(nodes);
         var others = nodes.stream().filter(node -> node != leader).toList();
         leader.close();
@@ -73,7 +74,7 @@ final class NodeClusterIT {
 
     @Test
     void aMemberTooFarBehindGetsASnapshot() throws Exception {
-        var nodes = List.of(node(18, 1), node(18, 2), node(18, 3));
+        var nodes = List.of(node(1), node(2), node(3));
         for (var node : nodes) {
             node.start(list(nodes), "--snapshot-count=20");
         }
@@ -91,9 +92,9 @@ final class NodeClusterIT {
 
     @Test
     void aMemberIsAddedJoinsAndIsRemovedForEver() throws Exception {
-        var nodes = start(13, 1);
+        var nodes = start(1);
         var first = nodes.getFirst();
-        var second = running.add(new TestNode(directory, 13, 2));
+        var second = running.add(new TestNode(directory, network, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Response.Changed.class);
         eventually(() -> !first.healthy()); // the response may arrive before Raft's own count changes
@@ -116,14 +117,14 @@ final class NodeClusterIT {
 
     @Test
     void aSecondUserOfADataDirIsRefused() throws Exception {
-        var node = start(14, 1).getFirst();
-        assertThatThrownBy(() -> new TestNode(directory, 14, 1).start(node.entry()))
+        var node = start(1).getFirst();
+        assertThatThrownBy(() -> new TestNode(directory, network, 1).start(node.entry()))
                 .isInstanceOf(DataDir.UnusableException.class);
     }
 
     @Test
     void aWipedMemberMayNotReuseItsIdentity() throws Exception {
-        var nodes = start(15, 3);
+        var nodes = start(3);
         var wiped = nodes.getLast();
         eventually(() -> nodes.getFirst().node().members().list().list().stream()
                 .allMatch(member -> !member.clientUrls().isEmpty()));
@@ -136,7 +137,7 @@ final class NodeClusterIT {
 
     @Test
     void aNodeWithAnotherTokenDoesNotJoinAndHarmsNobody() throws Exception {
-        var nodes = List.of(node(16, 1), node(16, 2), node(16, 3));
+        var nodes = List.of(node(1), node(2), node(3));
         nodes.get(0).start(list(nodes));
         nodes.get(1).start(list(nodes));
         nodes.get(2).start(list(nodes), "--initial-cluster-token=other");
@@ -149,12 +150,12 @@ final class NodeClusterIT {
 
     @Test
     void randomBytesOnEitherPortStopNoNode() throws Exception {
-        var node = start(17, 1).getFirst();
+        var node = start(1).getFirst();
         var random = new Random(17);
         for (int i = 0; i < 100; i++) {
             var bytes = new byte[1 + random.nextInt(3000)];
             random.nextBytes(bytes);
-            try (var socket = new Socket(TestFork.address(17, 1), i % 2 == 0 ? 2379 : 2380)) {
+            try (var socket = new Socket(network.address(1), i % 2 == 0 ? 2379 : 2380)) {
                 socket.getOutputStream().write(bytes);
             } catch (IOException _) {
                 // Closed in the middle of the write, as expected.
@@ -173,9 +174,8 @@ final class NodeClusterIT {
                 || members.list().list().size() == 1;
     }
 
-    private List<TestNode> start(int network, int count) throws Exception {
-        var nodes =
-                IntStream.rangeClosed(1, count).mapToObj(i -> node(network, i)).toList();
+    private List<TestNode> start(int count) throws Exception {
+        var nodes = IntStream.rangeClosed(1, count).mapToObj(i -> node(i)).toList();
         for (var node : nodes) {
             node.start(list(nodes));
         }
@@ -189,7 +189,7 @@ final class NodeClusterIT {
         return node.node().members().list().list().stream().allMatch(member -> member.started());
     }
 
-    private TestNode node(int network, int number) {
+    private TestNode node(int number) {
         return running.add(new TestNode(directory, network, number));
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 
 /** Tests turtled as the discovery service for turtled and for real etcd nodes. */
 @StartsCluster
@@ -31,6 +31,7 @@ class OwnDiscoveryServiceIT {
     @TempDir
     Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<TestNode> nodes = new ArrayList<>();
@@ -74,7 +75,7 @@ class OwnDiscoveryServiceIT {
     @NeedsEtcd
     void threeRealEtcdsFindEachOther() throws Exception {
         for (int i = 11; i <= 13; i++) {
-            etcds.add(ServerProcess.startEtcd(folder, "e" + i, TestFork.address(63, i), flag()));
+            etcds.add(ServerProcess.startEtcd(folder, "e" + i, network.address(i), flag()));
         }
         for (int i = 11; i <= 13; i++) {
             etcds.get(i - 11).awaitHealthy(client(i));
@@ -83,7 +84,7 @@ class OwnDiscoveryServiceIT {
     }
 
     private TestNode node(int number) {
-        var node = new TestNode(folder, 63, number);
+        var node = new TestNode(folder, network, number);
         nodes.add(node);
         return node;
     }
@@ -92,8 +93,8 @@ class OwnDiscoveryServiceIT {
         return "--discovery=" + token;
     }
 
-    private static String client(int number) {
-        return "http://" + TestFork.address(63, number) + ":2379";
+    private String client(int number) {
+        return "http://" + network.address(number) + ":2379";
     }
 
     private String get(String url) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import static turtlelab.node.base.Eventually.eventually;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 
 /** Tests etcd's documented recovery from an exceeded quota, on a full node. */
 final class QuotaIT {
@@ -17,7 +18,7 @@ final class QuotaIT {
 
     @Test
     void aFullStoreTakesNoMoreUntilItIsCompactedDefragmentedAndDisarmed() throws Exception {
-        try (var node = new TestNode(directory, 75, 1)) {
+        try (var node = new TestNode(directory, TestNetwork.allocate(), 1)) {
             node.start(node.entry(), "--quota-backend-bytes=2000000");
             eventually(node::healthy);
             eventually(() -> put(node).contains(FULL));

@@ -25,13 +25,14 @@ import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 
 /** Tests turtled with a real etcd as its discovery service. */
 @NeedsEtcd
 @StartsCluster
 class ServiceDiscoveryIT {
-    private static final String HOST = TestFork.address(60, 100);
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
+    private static final String HOST = NETWORK.address(100);
     private static final String CLIENT = "http://" + HOST + ":2379";
     private static final String PEER = "http://" + HOST + ":2380";
 
@@ -72,7 +73,7 @@ class ServiceDiscoveryIT {
     }
 
     private TestNode node(int number) {
-        var node = new TestNode(folder, 60, number);
+        var node = new TestNode(folder, NETWORK, number);
         nodes.add(node);
         return node;
     }
@@ -127,7 +128,7 @@ class ServiceDiscoveryIT {
         assertThatThrownBy(() -> node(3).start("", flags))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("(discovery: cluster is full)");
-        assertThatThrownBy(() -> new TestNode(folder.resolve("wiped"), 60, 1).start("", flags))
+        assertThatThrownBy(() -> new TestNode(folder.resolve("wiped"), NETWORK, 1).start("", flags))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("has previously registered", "lab7");
     }
@@ -137,7 +138,7 @@ class ServiceDiscoveryIT {
         var token = token("one", "1");
         node(1).start("", token);
         nodes.getFirst().close();
-        var wiped = new TestNode(folder.resolve("other"), 60, 1);
+        var wiped = new TestNode(folder.resolve("other"), NETWORK, 1);
         assertThatThrownBy(() -> wiped.start("", token))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith("member \"n1\" has previously registered with discovery service token")
@@ -147,7 +148,7 @@ class ServiceDiscoveryIT {
     @Test
     void aDuplicateNameIsReported() throws Exception {
         var token = token("twice", "2");
-        put("/disc/twice/abc", "n1=http://" + TestFork.address(60, 9) + ":2380");
+        put("/disc/twice/abc", "n1=http://" + NETWORK.address(9) + ":2380");
         assertThatThrownBy(() -> node(1).start("", token))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith("member with duplicated name has registered")

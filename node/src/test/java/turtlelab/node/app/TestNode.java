@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.TestTimeouts;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.FlagSettings;
@@ -34,9 +34,14 @@ public final class TestNode implements AutoCloseable {
      *
      * @param number last part of its address in the network of the test
      */
-    public TestNode(Path directory, int network, int number) {
-        this.name = "n" + number;
-        this.host = TestFork.address(network, number);
+    public TestNode(Path directory, TestNetwork network, int number) {
+        this(directory, "n" + number, network.address(number));
+    }
+
+    /** A node for a program that runs outside JUnit and has an address of its own. */
+    public TestNode(Path directory, String name, String host) {
+        this.name = name;
+        this.host = host;
         this.directory = directory.resolve(name);
         this.advertised = peerUrl();
     }

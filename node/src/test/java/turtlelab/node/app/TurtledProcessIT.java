@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.ServerProcess;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.systemd.NotifySocket;
 
 /** Tests that need a real process: exit codes, signals, crashes. */
@@ -23,9 +23,11 @@ final class TurtledProcessIT {
     @TempDir
     Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @Test
     void aNodeSurvivesSigkillWithEverythingAcknowledgedAndExitsOnSigterm() throws Exception {
-        var node = new TestNode(directory, 30, 1);
+        var node = new TestNode(directory, network, 1);
         try (var first = start(node.flags(node.entry()))) {
             eventually(node::healthy);
             for (int i = 0; i < 50; i++) {
@@ -54,8 +56,8 @@ final class TurtledProcessIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void theServiceManagerIsNotifiedOnceItListensEvenWithoutQuorum() throws Throwable {
-        var node = new TestNode(directory, 29, 1);
-        var all = node.entry() + ",other=http://" + TestFork.address(29, 9) + ":2380";
+        var node = new TestNode(directory, network, 1);
+        var all = node.entry() + ",other=http://" + network.address(9) + ":2380";
         try (var socket = NotifySocket.in(directory);
                 var process = ServerProcess.startTurtled(
                         directory.resolve("notify.log"),
@@ -104,13 +106,13 @@ final class TurtledProcessIT {
 
     @Test
     void aPortInUseIsNamed() throws Exception {
-        var node = new TestNode(directory, 31, 1);
+        var node = new TestNode(directory, network, 1);
         try (var holder = new ServerSocket()) {
-            holder.bind(new InetSocketAddress(TestFork.address(31, 1), 2379));
+            holder.bind(new InetSocketAddress(network.address(1), 2379));
             try (var refused = start(node.flags(node.entry()))) {
                 assertThat(refused.exitWithin(20)).isEqualTo(1);
                 assertThat(refused.output())
-                        .contains("listen tcp " + TestFork.address(31, 1) + ":2379: bind: address already in use");
+                        .contains("listen tcp " + network.address(1) + ":2379: bind: address already in use");
             }
         }
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
 import turtlelab.node.http.v2.RawHttp;
 
@@ -28,6 +29,7 @@ final class V2ClusterIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -37,7 +39,7 @@ final class V2ClusterIT {
 
     @Test
     void usersRolesAndHistoryOutliveARestart() throws Exception {
-        var node = running.add(new TestNode(directory, 82, 1));
+        var node = running.add(new TestNode(directory, network, 1));
         node.start(node.entry());
         eventually(node::healthy);
         guardKeys(node);
@@ -55,7 +57,7 @@ final class V2ClusterIT {
 
     @Test
     void aBackupBecomesAClusterOfItsOwn() throws Exception {
-        var node = running.add(new TestNode(directory, 85, 1));
+        var node = running.add(new TestNode(directory, network, 1));
         node.start(node.entry());
         eventually(node::healthy);
         assertThat(node.put("kept", "v2")).isTrue();
@@ -80,7 +82,7 @@ final class V2ClusterIT {
 
     @Test
     void withoutV2ItsPathsAreNotFoundAndTheRestWorks() throws Exception {
-        var node = running.add(new TestNode(directory, 84, 1));
+        var node = running.add(new TestNode(directory, network, 1));
         node.start(node.entry(), "--enable-v2=false");
         eventually(node::healthy);
         for (var path : List.of("/v2/keys/a", "/v2/members", "/v2/stats/self", "/v2/machines")) {
@@ -95,7 +97,7 @@ final class V2ClusterIT {
     @Test
     void aSnapshotCarriesUsersRolesAndHistory() throws Exception {
         var nodes = IntStream.rangeClosed(1, 3)
-                .mapToObj(number -> running.add(new TestNode(directory, 83, number)))
+                .mapToObj(number -> running.add(new TestNode(directory, network, number)))
                 .toList();
         var cluster = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.differential.OracleServer;
 import turtlelab.node.http.v2.HttpScript;
 import turtlelab.node.http.v2.HttpScript.Engine;
@@ -64,7 +65,7 @@ final class V2DifferentialIT {
     }
 
     private String onTurtled(HttpScript script) throws Exception {
-        var turtle = new TestNode(folder, 80, 1);
+        var turtle = new TestNode(folder, TestNetwork.allocate(), 1);
         // Uses etcd's default names and addresses, so that the IDs are the same.
         var flags = new String[] {
             "--name=default",

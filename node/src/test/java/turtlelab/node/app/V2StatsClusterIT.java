@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
 
 /** Tests {@code /v2/stats} and the v2 store's metrics on a full cluster. */
@@ -22,11 +23,13 @@ final class V2StatsClusterIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @Test
     void theStatisticsMatchWhatHappened() throws Exception {
         try (var running = new Closer()) {
             var nodes = IntStream.rangeClosed(1, 3)
-                    .mapToObj(number -> new TestNode(directory, 81, number))
+                    .mapToObj(number -> new TestNode(directory, network, number))
                     .toList();
             var cluster = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
             for (var node : nodes) {

@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.SingleMember;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 /** A new cluster of one member, with the IDs that etcd derives from its default name and URLs. */
 public record OracleServer(String url, AutoCloseable server) implements AutoCloseable {
-    private static final int NETWORK = 253;
 
     /** These are also the defaults that the fixtures change. */
     private static final List<String> ETCD_DEFAULTS = List.of(
@@ -27,7 +26,7 @@ public record OracleServer(String url, AutoCloseable server) implements AutoClos
 
     /** Starts a whole node in this JVM. */
     public static OracleServer startNode(Path folder, String... flags) throws Exception {
-        var node = new TestNode(folder, NETWORK, TestFork.number());
+        var node = new TestNode(folder, TestNetwork.allocate(), 1);
         node.start("", withDefaults(flags));
         try {
             eventually("the node's start", () -> SingleMember.hasStarted(node.clientUrl()));

@@ -39,9 +39,9 @@ final class ResponseMask {
             Rule.of("(\"TTL\":\")\\d+(\",\"grantedTTL\")", "$1<left>$2"),
             Rule.of("remaining\\(\\d+s\\)", "remaining(<left>)"),
             Rule.of("took = \\S+", "took = <time>"),
-            // Listen addresses.
-            Rule.of("http://127\\.(?:\\d+\\.253|9\\.1)\\.\\d+:\\d+", "<url>"),
-            Rule.of("127\\.(?:\\d+\\.253|9\\.1)\\.\\d+:\\d+", "<address>"));
+            // Listen addresses, which come from TestNetwork.
+            Rule.of("http://127\\.\\d{3}\\.\\d+\\.\\d+:\\d+", "<url>"),
+            Rule.of("127\\.\\d{3}\\.\\d+\\.\\d+:\\d+", "<address>"));
 
     /** Members are sorted by ID, and new IDs are random. */
     private static final Pattern MEMBERS = Pattern.compile("(?:members \\{ [^}]*} )+");

@@ -12,9 +12,9 @@ import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.ThrowingHandler;
 import turtlelab.node.watch.WatchHub;
 
-/** A client port on a free port of its own address, backed by a fake replica without Raft. */
+/** A client port on a free port of 127.0.0.1, backed by a fake replica without Raft. */
 public final class TestPort implements AutoCloseable {
-    private static final String HOST = "127.7.0.11";
+    private static final String HOST = "127.0.0.1";
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(100);
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(300);
 

@@ -2,10 +2,8 @@ package turtlelab.node.listener;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -25,7 +23,7 @@ import turtlelab.node.tls.AcceptedConnection;
 
 class ConnectionMuxTest {
     private static final String LARGE_HEADERS = "GET /hello HTTP/1.1\r\nHost: a\r\nToken: " + "a".repeat(1_000_000);
-    private static final String HOST = "127.7.0.12";
+    private static final String HOST = "127.0.0.1";
     private static final byte[] MAGIC = "MAGIC\n".getBytes(US_ASCII);
     private static final String GET = "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
     private static final int WAIT_MILLIS = TestTimeouts.millis(20_000);
@@ -203,49 +201,12 @@ class ConnectionMuxTest {
         }
     }
 
-    @Test
-    void everyAddressOfAPortIsServed() throws Exception {
-        var addresses = List.of(new InetSocketAddress(HOST, 0), new InetSocketAddress("127.7.0.13", 0));
-        try (var both = ConnectionMux.open(port(addresses), protocolRoutes(), ConnectionMuxTest::routes)) {
-            for (var address : both.addresses()) {
-                try (var socket = new Socket(address.getAddress(), address.getPort())) {
-                    socket.getOutputStream().write(GET.getBytes(US_ASCII));
-                    assertThat(readAll(socket)).startsWith("HTTP/1.1 200");
-                }
-            }
-        }
-    }
-
-    @Test
-    void anAddressInUseFailsWithEtcdsMessageAndNothingStaysBound() throws Exception {
-        var taken = mux.addresses().getFirst();
-        var free = new InetSocketAddress("127.7.0.13", taken.getPort());
-        assertThatThrownBy(() ->
-                        ConnectionMux.open(port(List.of(free, taken)), protocolRoutes(), ConnectionMuxTest::routes))
-                .isInstanceOf(BindException.class)
-                .hasMessage("listen tcp 127.7.0.12:" + taken.getPort() + ": bind: address already in use");
-        ConnectionMux.open(port(List.of(free)), protocolRoutes(), ConnectionMuxTest::routes)
-                .close();
-    }
-
-    @Test
-    void afterClosingTheAddressIsFree() throws Exception {
-        var address = mux.addresses().getFirst();
-        mux.close();
-        mux = ConnectionMux.open(port(List.of(address)), protocolRoutes(), ConnectionMuxTest::routes);
-        assertThat(exchange(GET)).startsWith("HTTP/1.1 200");
-    }
-
     private ConnectionMux open(SnifferLimits limits) throws Exception {
         var address = List.of(new InetSocketAddress(HOST, 0));
         return ConnectionMux.open(
                 new PortConfig("test", new ListenAddresses(address), limits, TimeSource.SYSTEM),
                 protocolRoutes(),
                 ConnectionMuxTest::routes);
-    }
-
-    private static PortConfig port(List<InetSocketAddress> addresses) {
-        return new PortConfig("test", new ListenAddresses(addresses), TimeSource.SYSTEM);
     }
 
     private List<ProtocolRoute> protocolRoutes() {

@@ -28,6 +28,7 @@ import turtlelab.api.TxnRequest;
 import turtlelab.common.base.Json;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
@@ -38,7 +39,7 @@ import turtlelab.node.base.Closer;
  */
 @StartsCluster
 final class FullHeapIT {
-    private static final int NETWORK = 216;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final int MAX_STEPS = 20_000;
     private static final int KEPT_ENTRIES = 10;
     private static final Map<String, String> SMALL_HEAP = Map.of("TURTLED_HEAP", "64m", "TURTLED_JIT", "c1");

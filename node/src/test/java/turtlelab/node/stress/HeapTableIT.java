@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.app.TestNode;
 
@@ -75,7 +76,7 @@ final class HeapTableIT {
     @ParameterizedTest
     @MethodSource("cells")
     void itServesOrRefusesAndStartsAgain(Cell cell) throws Exception {
-        var node = new TestNode(directory, 215, 1);
+        var node = new TestNode(directory, TestNetwork.allocate(), 1);
         var load = LOADS.get(cell.load).get();
         try (var process = start(node, cell)) {
             load.run(address(node), SECONDS > 0 ? Duration.ofSeconds(SECONDS) : SHORT_RUN);

@@ -20,6 +20,7 @@ import turtlelab.api.KVGrpc;
 import turtlelab.api.PutRequest;
 import turtlelab.api.RangeRequest;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 
@@ -32,6 +33,7 @@ final class MaxRequestBytesIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
     private final Map<TestNode, ManagedChannel> channels = new HashMap<>();
 
@@ -88,6 +90,6 @@ final class MaxRequestBytesIT {
     }
 
     private TestNode node(int number) {
-        return running.add(new TestNode(directory, 62, number));
+        return running.add(new TestNode(directory, network, number));
     }
 }

@@ -49,8 +49,8 @@ final class PeerKeepaliveTest {
 
     @Test
     void aLinkReportsItsTimeoutEvenWithManyPendingWrites() throws Exception {
-        var local = new LocalPeer(CLUSTER, SELF, UrlSet.parse("http://127.8.1.1:1"), time, PortTls.NONE);
-        try (var mute = new ServerSocket(0, 1, InetAddress.getByName("127.8.1.2"));
+        var local = new LocalPeer(CLUSTER, SELF, UrlSet.parse("http://127.0.0.1:1"), time, PortTls.NONE);
+        try (var mute = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 var network = new PeerTransport(local, new NoOpListener())) {
             network.membershipChanged(other(mute.getLocalPort()));
             try (var accepted = mute.accept()) {
@@ -67,7 +67,7 @@ final class PeerKeepaliveTest {
 
     private static Membership other(int port) {
         var members = new TreeMap<MemberId, Peer>();
-        members.put(OTHER, new Peer(OTHER, List.of("http://127.8.1.2:" + port), false));
+        members.put(OTHER, new Peer(OTHER, List.of("http://127.0.0.1:" + port), false));
         return new Membership(members, Set.of());
     }
 

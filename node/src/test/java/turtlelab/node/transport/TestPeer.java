@@ -44,7 +44,7 @@ final class TestPeer implements PeerListener, AutoCloseable {
     }
 
     static TestPeer open(long cluster, long id, int port) throws IOException {
-        var socket = ServerSocketChannel.open().bind(new InetSocketAddress("127.8.1." + id, port));
+        var socket = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", port));
         var opened = new TestPeer(socket, new ClusterId(cluster), new MemberId(id));
         opened.acceptor.start();
         return opened;

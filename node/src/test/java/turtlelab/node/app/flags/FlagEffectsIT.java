@@ -17,11 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 /** Flags whose effect only a running node shows. */
 final class FlagEffectsIT {
-    private static final int NETWORK = 151;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final String SYNCS = "etcd_disk_wal_fsync_duration_seconds_count";
 
     @TempDir

@@ -23,7 +23,7 @@ import turtlelab.common.client.RemoteMember;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 
@@ -46,7 +46,7 @@ class AutomaticClusterIT {
 
     @Test
     void aClusterFollowsTheSizeThatIsAskedFor() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 140)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=1");
             fixture.awaitVoters("h1");
             for (int number = 2; number <= 5; number++) {
@@ -81,7 +81,7 @@ class AutomaticClusterIT {
     @Test
     @NeedsProgram("etcdctl")
     void theSizeIsPutByTheRealEtcdctl() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 141)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=1");
             fixture.host(2, fixture.seeds());
             fixture.host(3, fixture.seeds());
@@ -126,7 +126,7 @@ class AutomaticClusterIT {
     @Test
     @Order(2)
     void aHostIsUsedAgainAndAgain() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 142)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=1");
             fixture.awaitVoters("h1");
             fixture.host(2, fixture.seeds());
@@ -145,7 +145,7 @@ class AutomaticClusterIT {
 
     @Test
     void aHostWhoseLeaseIsGoneOffersItselfAgain() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 146)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=1");
             var clusterProbe = fixture.probe();
             eventually("h1 offers", () -> clusterProbe.offers("h1"));
@@ -157,7 +157,7 @@ class AutomaticClusterIT {
     /** G7, G8, G10. */
     @Test
     void aHostWithATakenNameOrAddressExitsAndAClientNeverServes() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 143)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=2");
             fixture.awaitVoters("h1");
             var intruder = fixture.conflictingProcess(1); // bootstraps on the same ports
@@ -175,9 +175,7 @@ class AutomaticClusterIT {
             assertThat(client.result()).isNotDone();
 
             assertThat(intruder.exitWithin(20)).isEqualTo(1);
-            assertThat(intruder.output())
-                    .contains(TestFork.address(143, 1) + ":23")
-                    .contains("in use");
+            assertThat(intruder.output()).contains(fixture.address(1) + ":23").contains("in use");
             assertThat(fixture.probe().voters()).containsExactly("h1");
         }
     }
@@ -185,14 +183,15 @@ class AutomaticClusterIT {
     /** Remote members would connect to their own machines. */
     @Test
     void aLoopbackAddressIsNotAdvertisedToRemoteMembers() throws Exception {
+        var seed = TestNetwork.allocate().address(1);
         var answers = Map.of(
                 "/v3/cluster/member/list",
                 "{\"members\":[{\"ID\":\"7\",\"name\":\"far\",\"peerURLs\":"
                         + "[\"http://192.0.2.7:2380\"],\"clientURLs\":"
                         + "[\"http://"
-                        + TestFork.address(144, 9)
+                        + seed
                         + ":2379\"]}]}");
-        var far = HttpServer.create(new InetSocketAddress(TestFork.address(144, 9), 2379), 0);
+        var far = HttpServer.create(new InetSocketAddress(seed, 2379), 0);
         far.createContext("/", exchange -> {
             try (exchange) {
                 var path = exchange.getRequestURI().getPath();
@@ -202,12 +201,12 @@ class AutomaticClusterIT {
             }
         });
         far.start();
-        try (var fixture = new TestHostCluster(folder, 144)) {
-            var host = fixture.host(1, "--seeds=" + TestFork.address(144, 9) + ":2379");
+        try (var fixture = new TestHostCluster(folder)) {
+            var host = fixture.host(1, "--seeds=" + seed + ":2379");
             assertThat(host.result()
                             .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
                             .orElseThrow())
-                    .hasMessageContaining("cannot advertise loopback URL http://" + TestFork.address(144, 1) + ":2380")
+                    .hasMessageContaining("cannot advertise loopback URL http://" + fixture.address(1) + ":2380")
                     .hasMessageContaining("set --server-urls to a routable address");
         } finally {
             far.stop(0);
@@ -230,7 +229,7 @@ class AutomaticClusterIT {
     @Test
     @Order(3)
     void aJoinIsRolledBackIfItsHostIsKilledInAnyPhase() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 145)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=2", DEAD_SOON);
             fixture.host(2, fixture.seeds(), DEAD_SOON);
             fixture.awaitVoters("h1", "h2");
@@ -282,8 +281,7 @@ class AutomaticClusterIT {
     @Order(1)
     void aLeaderKilledInAnyPhaseHasASuccessorThatContinues(Phase phase) throws Exception {
         var startBarrier = new StartBarrier();
-        try (var fixture =
-                new TestHostCluster(folder, 150 + List.of(Phase.values()).indexOf(phase))) {
+        try (var fixture = new TestHostCluster(folder)) {
             var leader = fixture.process(1, "--ideal-cluster-size=3", SHORT_LEASE);
             fixture.host(2, fixture.seeds(), DEAD_SOON);
             fixture.host(3, fixture.seeds(), DEAD_SOON);

@@ -22,7 +22,7 @@ class AutomaticClusterRestartIT {
     @Test
     @Tag(LongTags.EXTENDED)
     void allThatAreKilledAtOnceComeBackWithTheirData() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 149)) {
+        try (var fixture = new TestHostCluster(folder)) {
             var all = List.of(
                     fixture.process(1, "--ideal-cluster-size=3"),
                     fixture.process(2, fixture.seeds()),
@@ -50,7 +50,7 @@ class AutomaticClusterRestartIT {
     /** First all at once without deregistering, then gracefully one by one. */
     @Test
     void aWholeClusterThatHasStoppedComesBackWithItsData() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 147)) {
+        try (var fixture = new TestHostCluster(folder)) {
             start(fixture, "--ideal-cluster-size=3");
             var clusterProbe = fixture.probe();
             eventually("three members", () -> clusterProbe.voters().size() == 3);

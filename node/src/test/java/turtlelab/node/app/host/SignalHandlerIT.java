@@ -19,7 +19,7 @@ final class SignalHandlerIT {
 
     @Test
     void theFirstCtrlCLeavesTheSecondSkipsRemovalAndTheThirdExitsAtOnce() throws Exception {
-        try (var fixture = new TestHostCluster(folder, 148)) {
+        try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=2", LEASE);
             var clusterProbe = fixture.probe();
 

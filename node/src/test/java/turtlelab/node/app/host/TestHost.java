@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import turtlelab.common.base.TestTimeouts;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.auto.AutoClusterHost;
 import turtlelab.node.app.auto.ServerLauncher;
@@ -30,13 +30,9 @@ final class TestHost implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
     }
 
-    static String address(int network, int number) {
-        return TestFork.address(network, number);
-    }
-
     /** The arguments for host {@code hN}. */
-    static List<String> args(Path folder, int network, int number) {
-        var address = address(network, number);
+    static List<String> args(Path folder, TestNetwork network, int number) {
+        var address = network.address(number);
         return List.of(
                 "--hostname=h" + number,
                 "--data-dir=" + folder.resolve("h" + number),

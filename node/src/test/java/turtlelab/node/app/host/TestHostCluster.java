@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.node.app.auto.ServerLauncher;
 
@@ -22,13 +23,12 @@ import turtlelab.node.app.auto.ServerLauncher;
 final class TestHostCluster implements AutoCloseable {
 
     private final Path folder;
-    private final int network;
+    private final TestNetwork network = TestNetwork.allocate();
     private final Map<Integer, TestHost> hosts = new TreeMap<>();
     private final List<ServerProcess> processes = new ArrayList<>();
 
-    TestHostCluster(Path folder, int network) {
+    TestHostCluster(Path folder) {
         this.folder = folder;
-        this.network = network;
     }
 
     /** Starts {@code hN} in this JVM. */
@@ -66,11 +66,15 @@ final class TestHostCluster implements AutoCloseable {
 
     /** The flag that makes the first host known to another one. */
     String seeds() {
-        return "--seeds=" + TestHost.address(network, 1) + ":2379";
+        return "--seeds=" + address(1) + ":2379";
+    }
+
+    String address(int number) {
+        return network.address(number);
     }
 
     String client(int number) {
-        return "http://" + TestHost.address(network, number) + ":2379";
+        return "http://" + address(number) + ":2379";
     }
 
     /** A client for the cluster through all hosts, those in this JVM first. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.Closer;
@@ -31,6 +32,7 @@ final class CorruptionCheckClusterIT {
     @TempDir
     Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -41,7 +43,7 @@ final class CorruptionCheckClusterIT {
     @Test
     void writesCompactionsRestartsAndSnapshotsRaiseNoAlarm() throws Exception {
         var nodes = IntStream.rangeClosed(1, 3)
-                .mapToObj(i -> running.add(new TestNode(directory, 42, i)))
+                .mapToObj(i -> running.add(new TestNode(directory, network, i)))
                 .toList();
         var list = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {

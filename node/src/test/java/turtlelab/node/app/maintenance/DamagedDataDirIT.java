@@ -15,11 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 /** A member refuses to start when its files show that it has lost data. */
 class DamagedDataDirIT {
-    private static final int NETWORK = 171;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
 
     @TempDir
     private Path directory;

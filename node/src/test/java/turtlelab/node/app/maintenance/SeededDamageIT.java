@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.base.Json;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.app.TestNode;
 
@@ -31,7 +32,7 @@ import turtlelab.node.app.TestNode;
  * the damage and changes nothing.
  */
 class SeededDamageIT {
-    private static final int NETWORK = 172;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final int KEYS = 40;
     private static final String STATE = "member/state.mv";
     private static final String ALL_KEYS = "{\"key\":\"AA==\",\"range_end\":\"AA==\"}";

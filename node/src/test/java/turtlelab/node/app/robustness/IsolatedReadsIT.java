@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 import turtlelab.node.differential.EtcdDescriptors;
@@ -25,7 +25,7 @@ import turtlelab.node.differential.ScriptGrpcClient;
 /** Every reading call, at members that are cut off: only the local ones may succeed. */
 @StartsCluster
 class IsolatedReadsIT {
-    private static final int NETWORK = 252;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
 
     /** Longer than a leader trusts the last confirmation of its quorum, for leases. */
     private static final int CONFIRMATION_MILLIS = 300;
@@ -106,7 +106,7 @@ class IsolatedReadsIT {
             var links = new ArrayList<ThrottlingProxy>();
             for (int i = 1; i <= 2; i++) {
                 var node = running.add(new TestNode(folder, NETWORK, i));
-                links.add(running.add(ThrottlingProxy.at(TestFork.address(NETWORK, 10 + i), node.host())));
+                links.add(running.add(ThrottlingProxy.at(NETWORK.address(10 + i), node.host())));
                 nodes.add(node.reachedAt(links.getLast().url()));
             }
             start(nodes);

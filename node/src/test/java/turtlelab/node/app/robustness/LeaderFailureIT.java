@@ -59,7 +59,7 @@ final class LeaderFailureIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = ProcessCluster.start(directory, 214, 3);
+        cluster = ProcessCluster.start(directory, 3);
     }
 
     @AfterAll

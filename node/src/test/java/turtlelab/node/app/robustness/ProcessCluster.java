@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 /** A cluster of {@code turtled} processes that tests can kill and pause. */
@@ -25,7 +26,8 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** Returns when all are healthy. */
-    static ProcessCluster start(Path directory, int network, int count) throws Exception {
+    static ProcessCluster start(Path directory, int count) throws Exception {
+        var network = TestNetwork.allocate();
         var cluster = new ProcessCluster(directory);
         for (int number = 1; number <= count; number++) {
             cluster.nodes.add(new TestNode(directory, network, number));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.common.fixture.TestFork;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.Closer;
@@ -41,6 +41,7 @@ final class SnapshotCatchUpIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -50,7 +51,7 @@ final class SnapshotCatchUpIT {
 
     @Test
     void watchesOnAFollowerThatInstallsASnapshotSeeEveryEventOnce() throws Exception {
-        var proxy = running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
+        var proxy = running.add(ThrottlingProxy.at(network.address(13), network.address(3)));
         var nodes = start(proxy);
         var follower = nodes.getLast();
         var heard = watch(follower);
@@ -80,7 +81,7 @@ final class SnapshotCatchUpIT {
 
     @Test
     void aSnapshotOverASlowLinkIsSentOnceAndHeartbeatsKeepArriving() throws Exception {
-        var proxy = running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
+        var proxy = running.add(ThrottlingProxy.at(network.address(13), network.address(3)));
         var nodes = start(proxy);
         var follower = nodes.getLast().node().replica();
         proxy.block();
@@ -151,7 +152,7 @@ final class SnapshotCatchUpIT {
     private List<TestNode> start(ThrottlingProxy proxy) throws Exception {
         var nodes = new ArrayList<TestNode>();
         for (int number = 1; number <= 3; number++) {
-            nodes.add(running.add(new TestNode(directory, 79, number)));
+            nodes.add(running.add(new TestNode(directory, network, number)));
         }
         nodes.getLast().reachedAt(proxy.url());
         var list = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));

@@ -43,7 +43,7 @@ class AdvisoriesIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        lab = new TlsClusterFixture(folder, 121);
+        lab = new TlsClusterFixture(folder);
         node = lab.node(1);
         lab.start(node, "");
         nobody = TlsClusterFixture.plain(node);

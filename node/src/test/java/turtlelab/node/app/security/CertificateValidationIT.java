@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.RealComponents;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.tls.CaTrustManager;
 import turtlelab.common.tls.CertifiedKey;
 import turtlelab.common.tls.Tls;
@@ -45,7 +46,7 @@ import turtlelab.node.base.Closer;
  */
 class CertificateValidationIT {
     static final List<CertificateCase> TABLE = CertificateCase.all();
-    private static final int NETWORK = 243;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final TestCertificate CA = TestCertificate.ca("nodes");
     private static final Closer PROCESSES = new Closer();
 

@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.auth.PasswordHasher;
 
@@ -21,7 +22,7 @@ class HashedPasswordIT {
     @Test
     void aBcryptHashSetsThePasswordAndAnyOtherValueIsRejected() throws Exception {
         var hash = base64(new PasswordHasher(new SecureRandom(), 4).hash("secret"));
-        try (var node = new TestNode(directory, 172, 1)) {
+        try (var node = new TestNode(directory, TestNetwork.allocate(), 1)) {
             node.start(node.entry(), "--bcrypt-cost=4");
             eventually(node::healthy);
             node.v3("/auth/user/add", json("root", "password", "old"));

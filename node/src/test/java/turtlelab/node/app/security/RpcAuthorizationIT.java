@@ -30,6 +30,7 @@ import turtlelab.api.LeaseGrpc;
 import turtlelab.api.LockGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.WatchGrpc;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 @DisplayName("CVE-2026-33413: every call with every right, through both doors")
@@ -51,7 +52,7 @@ class RpcAuthorizationIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        node = new TestNode(folder, 120, 1).start("", "--bcrypt-cost=4");
+        node = new TestNode(folder, TestNetwork.allocate(), 1).start("", "--bcrypt-cost=4");
         var nobody = TlsClusterFixture.plain(node);
         nobody.awaitHealth();
         nobody.addUser("root");

@@ -47,7 +47,7 @@ class SecuredClusterIT {
 
     @BeforeEach
     void setUp() {
-        lab = new TlsClusterFixture(folder, 122);
+        lab = new TlsClusterFixture(folder);
         first = lab.node(1);
     }
 

@@ -26,7 +26,7 @@ class SecuredJoinIT {
 
     @Test
     void aNodeJoinsWithALoginAndIsToldWhatIsMissingWithout() throws Exception {
-        try (var lab = new TlsClusterFixture(folder, 231)) {
+        try (var lab = new TlsClusterFixture(folder)) {
             var first = lab.node(1);
             lab.start(first, "", "--advertise-client-urls=" + url(first, 2379));
             var root = TlsClusterFixture.plain(first).setUpAuth();
@@ -47,7 +47,7 @@ class SecuredJoinIT {
 
     @Test
     void anAutomaticClusterGrowsAfterAuthenticationIsEnabled() throws Exception {
-        try (var lab = new TlsClusterFixture(folder, 232);
+        try (var lab = new TlsClusterFixture(folder);
                 var _ = host(lab, lab.node(1), "--ideal-cluster-size=2")) {
             var root = TlsClusterFixture.client(lab.node(1), lab.authority.issue(""))
                     .setUpAuth();

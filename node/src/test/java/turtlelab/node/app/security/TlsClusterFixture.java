@@ -3,6 +3,7 @@ package turtlelab.node.app.security;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.tls.TestCa;
 import turtlelab.common.tls.Tls;
 import turtlelab.common.tls.TlsFiles;
@@ -13,12 +14,11 @@ import turtlelab.node.base.Closer;
 final class TlsClusterFixture implements AutoCloseable {
     final TestCa authority;
     private final Path folder;
-    private final int network;
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
-    TlsClusterFixture(Path folder, int network) {
+    TlsClusterFixture(Path folder) {
         this.folder = folder;
-        this.network = network;
         this.authority = new TestCa(folder.resolve("certs"));
     }
 

@@ -21,7 +21,6 @@ import turtlelab.node.app.flags.FlagSettings;
 /** TLS settings either take effect or are reported. */
 @StartsCluster
 class TlsFlagsIT {
-    private static final int NETWORK = 242;
 
     @TempDir
     Path folder;
@@ -29,7 +28,7 @@ class TlsFlagsIT {
     @ParameterizedTest
     @CsvSource({"--tls-min-version=TLS1.3, TLSv1.3", "--tls-max-version=TLS1.2, TLSv1.2"})
     void versionLimitsApplyToEveryPort(String flag, String version) throws Exception {
-        try (var lab = new TlsClusterFixture(folder, NETWORK)) {
+        try (var lab = new TlsClusterFixture(folder)) {
             var node = lab.node(1);
             var files = lab.start(node, "", flag);
             for (int port : List.of(2379, 2380, 2381)) {
@@ -61,7 +60,7 @@ class TlsFlagsIT {
     void peersWithGeneratedCertificatesFormAClusterDespiteClientCertAuth() throws Exception {
         assertThat(warnings("--peer-auto-tls", "--peer-client-cert-auth"))
                 .anyMatch(it -> it.contains("peers are not authenticated"));
-        try (var lab = new TlsClusterFixture(folder, NETWORK)) {
+        try (var lab = new TlsClusterFixture(folder)) {
             var first = lab.node(2);
             var second = lab.node(3);
             for (var node : List.of(first, second)) {

@@ -53,7 +53,7 @@ class TlsPortsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        lab = new TlsClusterFixture(folder, 123);
+        lab = new TlsClusterFixture(folder);
         node = lab.node(1);
         own = lab.start(node, "", "--peer-cert-allowed-cn=root", "--cipher-suites=" + SUITE);
         good = TlsClusterFixture.client(node, lab.authority.issue("root"));

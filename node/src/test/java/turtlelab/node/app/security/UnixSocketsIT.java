@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.RealComponents;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.tls.TestCa;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
@@ -26,7 +27,7 @@ import turtlelab.node.differential.OracleEtcdctl;
 
 /** Tests Unix socket listeners with unmodified etcdctl and curl. */
 final class UnixSocketsIT {
-    private static final int NETWORK = 152;
+    private static final TestNetwork NETWORK = TestNetwork.allocate();
 
     @TempDir
     Path folder;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.snapshot.SnapshotFixtures;
 
@@ -19,7 +20,7 @@ class EarlierBuildIT {
     @ParameterizedTest
     @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip"})
     void aNodeStartsFromItsDataDir(String archive) throws Exception {
-        try (var node = new TestNode(folder, 187, 1)) {
+        try (var node = new TestNode(folder, TestNetwork.allocate(), 1)) {
             SnapshotFixtures.unpack(archive, folder);
             Files.move(folder.resolve("data"), node.directory());
             assertIntact(node);
@@ -29,7 +30,7 @@ class EarlierBuildIT {
     @ParameterizedTest
     @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip"})
     void itsSnapshotIsRestored(String archive) throws Exception {
-        try (var node = new TestNode(folder, 187, 2)) {
+        try (var node = new TestNode(folder, TestNetwork.allocate(), 2)) {
             var file = SnapshotFixtures.unpack(archive, folder);
             assertThat(SnapshotCli.status(file)).contains("\"revision\":7,");
             SnapshotCli.restore(node, file, node.entry());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 import turtlelab.node.consensus.engine.RaftBootstrap;
@@ -36,6 +37,7 @@ final class RestoredClusterIT {
     @TempDir
     private Path directory;
 
+    private final TestNetwork network = TestNetwork.allocate();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -81,7 +83,8 @@ final class RestoredClusterIT {
     private List<TestNode> restored(boolean older, int size) throws Exception {
         var file = snapshot();
         var nodes = new ArrayList<TestNode>();
-        IntStream.rangeClosed(1, size).forEach(number -> nodes.add(running.add(new TestNode(directory, 86, number))));
+        IntStream.rangeClosed(1, size)
+                .forEach(number -> nodes.add(running.add(new TestNode(directory, network, number))));
         for (var node : nodes) {
             SnapshotCli.restore(node, file, list(nodes));
             if (older) {
@@ -98,7 +101,7 @@ final class RestoredClusterIT {
 
     private Path snapshot() throws Exception {
         var file = directory.resolve("snapshot.db");
-        try (var source = new TestNode(directory, 86, 9)) {
+        try (var source = new TestNode(directory, network, 9)) {
             source.start(source.entry());
             eventually(source::healthy);
             put(source, "early");
@@ -132,7 +135,7 @@ final class RestoredClusterIT {
     }
 
     private TestNode add(TestNode member, int number, List<TestNode> others) throws Exception {
-        var added = running.add(new TestNode(directory, 86, number));
+        var added = running.add(new TestNode(directory, network, number));
         var urls = List.of(added.peerUrl());
         eventually(() -> changed(member.node().members().add(urls, false).join()));
         added.start(list(others) + "," + added.entry(), "--initial-cluster-state=existing");

@@ -16,6 +16,7 @@ import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.differential.OracleEtcdctl;
@@ -40,12 +41,14 @@ class SnapshotRoundTripIT {
     @TempDir
     private Path folder;
 
+    private final TestNetwork network = TestNetwork.allocate();
+
     @Test
     void aClientSeesTheSameDataAtEachStep() throws Exception {
         var ours = folder.resolve("ours.db");
         var theirs = folder.resolve("theirs.db");
         List<String> seen;
-        try (var first = started(new TestNode(folder, 188, 1))) {
+        try (var first = started(new TestNode(folder, network, 1))) {
             var client = new ClusterDump(new OracleEtcdctl(first.clientUrl()));
             fill(first, client);
             seen = client.take(FILLED + 2);
@@ -67,7 +70,7 @@ class SnapshotRoundTripIT {
     @Test
     void etcdBeginsAtARevisionThatNoKeyHas() throws Exception {
         var file = folder.resolve("bumped.db");
-        try (var node = new TestNode(folder, 188, 4)) {
+        try (var node = new TestNode(folder, network, 4)) {
             var old = SnapshotFixtures.unpack(SnapshotFixtures.EARLIER_BUILD, folder.resolve("old"));
             SnapshotCli.restore(node, old, node.entry(), "--bump-revision=1000");
             var etcdctl = new OracleEtcdctl(started(node).clientUrl());
@@ -82,7 +85,7 @@ class SnapshotRoundTripIT {
 
     @Test
     void etcdStopsAtOurDataDirBeforeItTouchesAnything() throws Exception {
-        var node = started(new TestNode(folder, 188, 5));
+        var node = started(new TestNode(folder, network, 5));
         node.close();
         var before = files(node.directory());
         var log = folder.resolve("log");
@@ -147,7 +150,7 @@ class SnapshotRoundTripIT {
     }
 
     private void assertComesBack(Path file, int number, long compacted, List<String> seen) throws Exception {
-        try (var node = new TestNode(folder, 188, number)) {
+        try (var node = new TestNode(folder, network, number)) {
             SnapshotCli.restore(node, file, node.entry(), "--skip-hash-check=" + file.endsWith("db"));
             assertSame(new ClusterDump(new OracleEtcdctl(started(node).clientUrl())).take(compacted), seen);
             assertThat(node.get("v2")).contains("kept");

@@ -84,18 +84,18 @@ class V2ApiTest {
     @Test
     void refusedMemberChangesReportTheReason() throws Exception {
         port.replica().loseLeader();
-        var reply = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.6.0.9:1\"]}");
+        var reply = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.0.0.9:1\"]}");
         assertThat(reply.status()).isEqualTo(500);
         assertThat(reply.body()).isEqualTo("{\"message\":\"etcdserver: no leader\"}");
     }
 
     @Test
     void aMemberIsAddedAndPermanentlyRemoved() throws Exception {
-        var added = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.6.0.9:1\"]}");
+        var added = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.0.0.9:1\"]}");
         assertThat(added.status()).isEqualTo(201);
         assertThat(added.body())
                 .matches("\\{\"id\":\"[0-9a-f]+\",\"name\":\"\",\"peerURLs\":\\["
-                        + "\"http://127.6.0.9:1\"],\"clientURLs\":\\[]}\n");
+                        + "\"http://127.0.0.9:1\"],\"clientURLs\":\\[]}\n");
         var id = added.body().replaceAll(".*\"id\":\"([0-9a-f]+)\".*\n", "$1");
         var gone = send("DELETE", "/v2/members/" + id, "");
         assertThat(gone.status()).isEqualTo(204);

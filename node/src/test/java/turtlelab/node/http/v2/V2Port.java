@@ -43,7 +43,7 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                         new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
         port = ClientPort.open(
                 new ClientPort.Settings(
-                        List.of(new InetSocketAddress("127.6.0.12", 0)),
+                        List.of(new InetSocketAddress("127.0.0.1", 0)),
                         RequestLimits.STANDARD,
                         "test",
                         Duration.ofSeconds(1)),

@@ -15,6 +15,9 @@ import turtlelab.node.app.TestNode;
 public final class SoakCluster implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = TestTimeouts.seconds(90);
 
+    /** The second octet of the members' addresses. Neither labs nor integration tests use this block. */
+    private static final int ADDRESS_BLOCK = 21;
+
     private final Path directory;
     private final int network;
     private final List<SoakMember> members = new CopyOnWriteArrayList<>();
@@ -130,7 +133,7 @@ public final class SoakCluster implements AutoCloseable {
     }
 
     private TestNode node(int number) {
-        return new TestNode(directory, network, number);
+        return new TestNode(directory, "n" + number, "127.%d.%d.%d".formatted(ADDRESS_BLOCK, network, number));
     }
 
     private Path log(TestNode node) {

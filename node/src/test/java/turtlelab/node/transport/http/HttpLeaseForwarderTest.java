@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.base.RefusingPort;
 import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
@@ -39,7 +40,7 @@ class HttpLeaseForwarderTest {
 
     @BeforeEach
     void open() {
-        server.start("127.8.40.2", 0);
+        server.start("127.0.0.1", 0);
     }
 
     @AfterEach
@@ -87,9 +88,10 @@ class HttpLeaseForwarderTest {
     }
 
     @Test
-    void anUnreachableMemberGivesNoResult() {
-        var nobody = member("http://127.8.40.2:1");
-        assertThat(calls.keepAlive(nobody, List.of(7L)).join()).isEmpty();
+    void anUnreachableMemberGivesNoResult() throws Exception {
+        try (var port = new RefusingPort()) {
+            assertThat(calls.keepAlive(member(port.url()), List.of(7L)).join()).isEmpty();
+        }
     }
 
     @Test
@@ -115,7 +117,7 @@ class HttpLeaseForwarderTest {
     }
 
     private MemberInfo leader() {
-        return member("http://127.8.40.2:" + server.port());
+        return member("http://127.0.0.1:" + server.port());
     }
 
     private static MemberInfo member(String url) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.base.RefusingPort;
 import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.lease.StandaloneLessor;
@@ -45,6 +46,7 @@ final class PeerHttpClientTest {
                 .addTo(config);
     });
 
+    private RefusingPort unreachable;
     private volatile Duration busyFor = Duration.ZERO;
 
     private void stayBusy() throws InterruptedException {
@@ -52,19 +54,21 @@ final class PeerHttpClientTest {
     }
 
     @BeforeEach
-    void open() {
-        server.start("127.8.40.1", 0);
+    void open() throws IOException {
+        unreachable = new RefusingPort();
+        server.start("127.0.0.1", 0);
     }
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
+        unreachable.close();
         server.stop();
     }
 
     @Test
     void theClusterIsSeenAsTheMemberSeesIt() {
         members.add(List.of("http://h:1"), true).join();
-        var clusterInfo = calls.fetchFirst(List.of(HttpUrl.parse("http://127.8.40.1:1"), url()))
+        var clusterInfo = calls.fetchFirst(List.of(HttpUrl.parse(unreachable.url()), url()))
                 .orElseThrow();
         assertThat(clusterInfo.cluster()).isEqualTo(FakeReplica.CLUSTER);
         assertThat(clusterInfo.members())
@@ -73,8 +77,7 @@ final class PeerHttpClientTest {
 
     @Test
     void unreachablePeersGiveNoClusterInfo() {
-        assertThat(calls.fetchFirst(List.of(HttpUrl.parse("http://127.8.40.1:1"))))
-                .isEmpty();
+        assertThat(calls.fetchFirst(List.of(HttpUrl.parse(unreachable.url())))).isEmpty();
         assertThat(calls.fetchFirst(List.of())).isEmpty();
     }
 
@@ -87,8 +90,8 @@ final class PeerHttpClientTest {
 
     @Test
     void theFirstResponseIsUsedWhileAnotherPeerHangs() throws IOException {
-        try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.8.40.1"))) {
-            var other = HttpUrl.parse("http://127.8.40.1:" + silent.getLocalPort());
+        try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            var other = HttpUrl.parse("http://127.0.0.1:" + silent.getLocalPort());
             assertThat(calls.fetchFirst(List.of(url()))).isPresent(); // The first request is slower.
             assertThat(supplyAsync(() -> calls.fetchFirst(List.of(other, url()))))
                     .succeedsWithin(TestTimeouts.ofSeconds(6))
@@ -107,7 +110,7 @@ final class PeerHttpClientTest {
 
     @Test
     void anUnresponsiveLeaderIsReportedAsNotReached() {
-        assertThat(promote("http://127.8.40.1:1", new MemberId(5)).reached()).isFalse();
+        assertThat(promote(unreachable.url(), new MemberId(5)).reached()).isFalse();
     }
 
     private PromotionForwarder.Reply promote(MemberId id) {
@@ -124,6 +127,6 @@ final class PeerHttpClientTest {
     }
 
     private HttpUrl url() {
-        return HttpUrl.parse("http://127.8.40.1:" + server.port());
+        return HttpUrl.parse("http://127.0.0.1:" + server.port());
     }
 }
