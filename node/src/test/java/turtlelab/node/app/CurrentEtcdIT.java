@@ -2,7 +2,7 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,8 +43,8 @@ class CurrentEtcdIT {
 
     private void start(String... flags) throws Exception {
         node.start("", flags);
-        eventually(() -> node.fetch("/health").contains("true")
-                && !node.fetch("/version").contains("not_decided"));
+        node.awaitHealth();
+        eventually("the cluster version is decided", () -> node.fetch("/version"), it -> !it.contains("not_decided"));
     }
 
     private String url(int port) {
@@ -75,7 +75,7 @@ class CurrentEtcdIT {
         assertThat(status(url(2381) + "/health?serializable=true")).isEqualTo(200);
         assertThat(status(url(2381) + "/readyz")).isEqualTo(503);
         assertThat(status(url(2381) + "/health")).isEqualTo(503);
-        eventually(() -> total("etcd_network_peer_sent_failures_total") > 0);
+        eventually("a failed send is counted", () -> total("etcd_network_peer_sent_failures_total"), it -> it > 0);
     }
 
     private double total(String metric) throws Exception {
@@ -90,7 +90,7 @@ class CurrentEtcdIT {
             var cluster = node.entry() + "," + other.entry();
             other.start(cluster);
             node.start(cluster, "--metrics=extensive");
-            eventually(() -> node.put("a", "1"));
+            eventually("a write is acknowledged", () -> node.put("a", "1"));
             node.v3("/maintenance/status", "{}");
 
             assertThat(total("etcd_network_peer_sent_bytes_total")).isPositive();
@@ -151,7 +151,7 @@ class CurrentEtcdIT {
         var variables = Map.of(
                 "ETCD_LOG_FORMAT", "json", "ETCD_MEMORY_MLOCK", "true", "ETCD_FEATURE_GATES", "PriorityRequest=true");
         try (var process = ServerProcess.startTurtled(folder.resolve("log"), variables, node.flags(""))) {
-            eventually(() -> process.output().contains("leader"));
+            eventually("the log names a leader", process::output, it -> it.contains("leader"));
 
             assertThat(process.output()).contains("--memory-mlock is known but", "PriorityRequest is known but");
             assertThat(process.output().lines())

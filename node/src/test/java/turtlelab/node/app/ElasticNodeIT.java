@@ -2,7 +2,7 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class ElasticNodeIT {
     private void bootstrap() throws Exception {
         var list = new TestNode(folder, network, 1).entry();
         node(1).start(list);
-        eventually(nodes.getFirst()::healthy);
+        nodes.getFirst().awaitHealth();
         nodes.getFirst().put("colour", "red");
     }
 
@@ -57,14 +57,14 @@ class ElasticNodeIT {
         var seeds = "--seeds=http://" + network.address(1) + ":2379";
         var begin = System.nanoTime();
         node(2).start("", seeds, "--join-strategy=add");
-        eventually(() -> voters().size() == 2);
+        eventually("the new node is a voter", this::voters, it -> it.size() == 2);
         System.out.printf("joined in %d ms%n", (System.nanoTime() - begin) / 1_000_000);
         assertThat(nodes.getLast().get("colour")).contains("red");
-        eventually(() -> seesTheOther()); // which is how others learn that a member is alive
+        eventually("the metrics of the first node show an active peer", this::seesTheOther);
 
         nodes.getLast().close();
         nodes.getLast().start("", seeds, "--join-strategy=add"); // comes back with its data
-        eventually(nodes.getLast()::healthy);
+        nodes.getLast().awaitHealth();
 
         assertThatThrownBy(() -> node(3).start("", seeds, "--join-strategy=add", "--cluster-size=2"))
                 .isInstanceOf(NodeStartException.class)
@@ -91,7 +91,7 @@ class ElasticNodeIT {
                 "--discovery=http://" + network.address(9) + ":1/v2/keys/disc/none")) {
             nodes.getFirst().close();
             nodes.getFirst().start("", flag);
-            eventually(nodes.getFirst()::healthy);
+            nodes.getFirst().awaitHealth();
             assertThat(nodes.getFirst().get("colour")).contains("red");
         }
     }

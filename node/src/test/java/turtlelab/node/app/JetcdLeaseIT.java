@@ -2,6 +2,8 @@ package turtlelab.node.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -14,8 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +28,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
+import turtlelab.node.base.TimeSource;
 
 /** Tests that jetcd keeps leases alive on full nodes until it closes. The tests mostly wait. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -56,13 +58,17 @@ final class JetcdLeaseIT {
         var leased = PutOption.builder().withLeaseId(lease).build();
         wait(client.getKVClient().put(key, bytes("yes"), leased));
 
-        assertThat(happens(LONGER_THAN_THE_TTL, () -> isGone(client, key))).isFalse();
+        assertOutlivesItsTtl(client, key);
         nodes.stream().filter(JetcdLeaseIT::leads).findFirst().orElseThrow().close();
-        assertThat(happens(LONGER_THAN_THE_TTL, () -> isGone(client, key))).isFalse();
+        assertOutlivesItsTtl(client, key);
 
         client.close();
         var other = client(nodes);
-        assertThat(happens(TIMEOUT, () -> isGone(other, key))).isTrue();
+        eventually(
+                "the leased key is gone",
+                TIMEOUT,
+                () -> wait(other.getKVClient().get(key)).getKvs(),
+                List::isEmpty);
     }
 
     @Test
@@ -78,7 +84,8 @@ final class JetcdLeaseIT {
         var lock = next.getLockClient().lock(bytes("lock"), lease);
         var office = next.getElectionClient().campaign(bytes("office"), lease, bytes("new"));
         var changed = CompletableFuture.anyOf(lock, office);
-        assertThat(happens(LONGER_THAN_THE_TTL, changed::isDone)).isFalse();
+        assertThatThrownBy(() -> changed.get(LONGER_THAN_THE_TTL.toSeconds(), TimeUnit.SECONDS))
+                .isInstanceOf(TimeoutException.class);
 
         holder.close();
         wait(lock);
@@ -134,19 +141,15 @@ final class JetcdLeaseIT {
         for (var node : nodes) {
             node.start(list);
         }
-        assertThat(happens(TIMEOUT, () -> nodes.stream().allMatch(TestNode::healthy)))
-                .isTrue();
+        nodes.forEach(TestNode::awaitHealth);
         return nodes;
     }
 
-    private static boolean happens(Duration within, BooleanSupplier what) {
-        for (long end = System.nanoTime() + within.toNanos(); System.nanoTime() < end; ) {
-            if (what.getAsBoolean()) {
-                return true;
-            }
-            LockSupport.parkNanos(20_000_000);
-        }
-        return what.getAsBoolean();
+    private static void assertOutlivesItsTtl(Client client, ByteSequence key) {
+        long end = TimeSource.SYSTEM.deadline(LONGER_THAN_THE_TTL);
+        boolean gone =
+                eventually("the TTL has passed", () -> isGone(client, key), it -> it || TimeSource.SYSTEM.isPast(end));
+        assertThat(gone).as("the leased key is gone").isFalse();
     }
 
     private static <T> T wait(CompletableFuture<T> future) throws Exception {

@@ -2,7 +2,7 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
@@ -51,7 +51,7 @@ class LargeRangeIT {
     static void fill(@TempDir Path folder) throws Exception {
         address = new TestNode(folder, TestNetwork.allocate(), 1);
         process = ServerProcess.startTurtled(folder.resolve("log"), Map.of("TURTLED_HEAP", "96m"), address.flags(""));
-        eventually(() -> process.output().contains("published"));
+        eventually("the node has published its name", process::output, it -> it.contains("published"));
         channel = GrpcChannels.to(address.clientUrl(), ClientCredentials.NONE)
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .build();

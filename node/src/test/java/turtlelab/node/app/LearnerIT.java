@@ -1,7 +1,7 @@
 package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,14 +61,20 @@ final class LearnerIT {
         try (var running = new Closer()) {
             var voter = running.add(new TestNode(directory, network, 1));
             voter.start(voter.entry());
-            eventually(voter::healthy);
+            voter.awaitHealth();
             voter.v3("/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}");
             var learner = running.add(new TestNode(directory, network, 2));
             voter.node().members().add(List.of(learner.peerUrl()), true).join();
             learner.start(voter.entry() + "," + learner.entry(), "--initial-cluster-state=existing");
-            eventually(() -> learner.node().replica().status().role() == RaftRole.LEARNER);
+            eventually(
+                    "the new member is a learner",
+                    () -> learner.node().replica().status().role(),
+                    it -> it == RaftRole.LEARNER);
             var read = "{\"key\":\"YQ==\",\"serializable\":true}";
-            eventually(() -> learner.v3("/kv/range", read).contains("\"value\":\"MQ==\""));
+            eventually(
+                    "the learner has the key",
+                    () -> learner.v3("/kv/range", read),
+                    it -> it.contains("\"value\":\"MQ==\""));
 
             assertThat(learner.v3("/maintenance/status", "{}")).contains("\"isLearner\":true");
             for (var call : REFUSED.entrySet()) {
@@ -80,11 +86,17 @@ final class LearnerIT {
             assertOutputMatchesEtcd(voter, learner);
 
             var id = "{\"ID\":\"" + Long.toUnsignedString(id(learner)) + "\"}";
-            eventually(() -> {
-                voter.v3("/cluster/member/promote", id); // Refused until it has caught up.
-                return learner.node().replica().status().role() == RaftRole.FOLLOWER;
-            });
-            eventually(() -> !learner.v3("/kv/range", "{\"key\":\"YQ==\"}").contains("error"));
+            eventually(
+                    "the learner has caught up and is promoted",
+                    () -> {
+                        voter.v3("/cluster/member/promote", id);
+                        return learner.node().replica().status().role();
+                    },
+                    RaftRole.FOLLOWER::equals);
+            eventually(
+                    "the promoted member serves linearizable reads",
+                    () -> learner.v3("/kv/range", "{\"key\":\"YQ==\"}"),
+                    it -> !it.contains("error"));
             assertThat(learner.v3("/kv/put", "{\"key\":\"Yg==\"}")).contains("\"revision\":\"3\"");
         }
     }
@@ -96,7 +108,7 @@ final class LearnerIT {
         try (var voter = new TestNode(directory, network, 3);
                 var joiner = new TestNode(directory, network, 4).reachedAt(unreachable)) {
             voter.start(voter.entry());
-            eventually(voter::healthy);
+            voter.awaitHealth();
             voter.node().members().add(List.of(unreachable), true).join();
             joiner.start(voter.entry() + "," + joiner.entry(), "--initial-cluster-state=existing");
 

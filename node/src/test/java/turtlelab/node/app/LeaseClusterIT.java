@@ -1,7 +1,7 @@
 package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -37,10 +37,18 @@ final class LeaseClusterIT {
         for (var key : List.of("YQ==", "Yg==", "Yw==")) {
             follower.v3("/kv/put", "{\"key\":\"" + key + "\",\"lease\":7}");
         }
-        eventually(() -> nodes.stream().allMatch(node -> revision(node) == 4));
+        for (var node : nodes) {
+            eventually(node.name() + " has all three keys", () -> revision(node), it -> it == 4);
+        }
         assertThat(follower.v3("/lease/keepalive", "{\"ID\":7}")).contains("\"TTL\":\"1\"");
 
-        eventually(() -> nodes.stream().allMatch(LeaseClusterIT::hasNoLease));
+        for (var node : nodes) {
+            eventually(
+                    node.name() + " has no lease",
+                    () -> replica(node).state().leases().count(),
+                    it -> it == 0);
+            eventually(node.name() + " has deleted keys", () -> revision(node), it -> it > 4);
+        }
 
         assertThat(nodes).extracting(LeaseClusterIT::revision).containsOnly(5L);
         assertThat(nodes.stream().map(LeaseClusterIT::hash).distinct()).hasSize(1);
@@ -62,12 +70,12 @@ final class LeaseClusterIT {
         var old = nodes.stream().filter(LeaseClusterIT::leads).findFirst().orElseThrow();
         var heir = nodes.stream().filter(node -> node != old).findFirst().orElseThrow();
         heir.v3("/lease/grant", "{\"TTL\":20,\"ID\":7}");
-        eventually(() -> timeToLive(heir, 7).matches(".*\"TTL\":\"1[0-8]\".*"));
+        eventually("the lease has aged", () -> timeToLive(heir, 7), it -> it.matches(".*\"TTL\":\"1[0-8]\".*"));
 
         var id = Long.toUnsignedString(replica(heir).self().value());
         old.v3("/maintenance/transfer-leadership", "{\"targetID\":\"" + id + "\"}");
 
-        eventually(() -> leads(heir));
+        eventually("the transferee leads", () -> leads(heir));
         assertThat(timeToLive(old, 7)).contains("\"TTL\":\"19\"", "\"grantedTTL\":\"20\"");
     }
 
@@ -80,7 +88,7 @@ final class LeaseClusterIT {
         node.v3("/kv/put", "{\"key\":\"Yg==\"}");
         node.close();
         node.start(node.entry());
-        eventually(node::healthy);
+        node.awaitHealth();
         assertThat(node.v3("/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
                 .contains("\"TTL\":\"599\"", "\"keys\":[\"YQ==\"]");
         node.v3("/lease/revoke", "{\"ID\":7}");
@@ -94,19 +102,21 @@ final class LeaseClusterIT {
         for (var node : nodes) {
             node.start(list(nodes), "--snapshot-count=20");
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         var first = nodes.getFirst();
         var late = nodes.getLast();
         late.close();
-        eventually(first::healthy);
+        first.awaitHealth();
         first.v3("/lease/grant", "{\"TTL\":600,\"ID\":7}");
         for (int i = 0; i < 200; i++) {
             first.v3("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}");
         }
         late.start(list(nodes), "--snapshot-count=20");
-        eventually(late::healthy);
-        eventually(() -> replica(late).state().leases().find(7) != null);
-        eventually(() -> !replica(late).state().leases().find(7).keys().isEmpty());
+        late.awaitHealth();
+        eventually(
+                "the late member has the lease and its key",
+                () -> replica(late).state().leases().find(7),
+                it -> it != null && !it.keys().isEmpty());
         late.v3("/lease/revoke", "{\"ID\":7}");
         assertThat(late.v3("/kv/range", "{\"key\":\"YQ==\"}")).doesNotContain("\"kvs\"");
     }
@@ -134,10 +144,6 @@ final class LeaseClusterIT {
         return status.leader().equals(status.self());
     }
 
-    private static boolean hasNoLease(TestNode node) {
-        return replica(node).state().leases().count() == 0;
-    }
-
     private static long revision(TestNode node) {
         return replica(node).state().kv().revision();
     }
@@ -151,7 +157,7 @@ final class LeaseClusterIT {
         for (var node : nodes) {
             node.start(list(nodes));
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         return nodes;
     }
 

@@ -2,7 +2,7 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +54,10 @@ final class MaintenanceClusterIT {
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
         var second = nodes.get(1);
         var id = second.node().replica().self();
-        eventually(() -> second.node().replica().state().kv().revision() == 2);
+        eventually(
+                "the member has revision 2",
+                () -> second.node().replica().state().kv().revision(),
+                it -> it == 2);
         second.close();
         DamagedState.damage(second.directory());
         assertThatThrownBy(() -> second.start(list(nodes), "--experimental-initial-corrupt-check=true"))
@@ -62,21 +65,25 @@ final class MaintenanceClusterIT {
                 .hasMessageContaining("found data inconsistency with peers");
         second.start(list(nodes), CHECKED);
         var alarm = new RaisedAlarm(id, Alarm.CORRUPT);
-        eventually(() -> nodes.stream()
-                .allMatch(node -> node.node().replica().state().alarms().contains(alarm)));
+        for (var node : nodes) {
+            eventually(
+                    node.name() + " has the alarm",
+                    () -> node.node().replica().state().alarms(),
+                    it -> it.contains(alarm));
+        }
         assertThat(nodes.getFirst().node().replica().state().alarms()).containsExactly(alarm);
         assertThat(put(nodes.getFirst(), "k")).isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
         assertRefusesReads(second);
 
         second.close();
         second.start(list(nodes), CHECKED);
-        eventually(() -> second.fetch("/health").contains(WRONG));
+        eventually("the health check reports the corruption", () -> second.fetch("/health"), it -> it.contains(WRONG));
         assertRefusesReads(second);
 
         // As in etcd only after all members have been connected for some time.
         var members = nodes.getFirst().node().members();
-        eventually(() -> members.remove(id).join() instanceof Response.Changed);
-        eventually(() -> nodes.getFirst().healthy());
+        eventually("the member is removed", () -> members.remove(id).join(), it -> it instanceof Response.Changed);
+        nodes.getFirst().awaitHealth();
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
     }
 
@@ -86,20 +93,25 @@ final class MaintenanceClusterIT {
         var nodes = start(CHECKED);
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
         var third = nodes.getLast().node().replica();
-        eventually(() -> third.state().kv().revision() == 2);
+        eventually("the member has revision 2", () -> third.state().kv().revision(), it -> it == 2);
         var status = third.status();
         var again = CommandCodec.encode(new ProposalId(third.self(), 1), putting("k"));
         var position = new RaftEntry(status.appliedIndex(), status.term(), EntryKind.COMMAND, again);
         ((StateMachine) third).apply(position);
         // The first write may have been compared already, and an idle cluster compares no more.
-        eventually(() -> third.execute(putting("next")).join() instanceof Outcome.Applied);
-        eventually(() -> nodes.getFirst().node().replica().state().alarms().stream()
-                .anyMatch(alarm -> alarm.member().equals(third.self())));
+        eventually(
+                "another write is applied",
+                () -> third.execute(putting("next")).join(),
+                it -> it instanceof Outcome.Applied);
+        eventually(
+                "an alarm names the damaged member",
+                () -> nodes.getFirst().node().replica().state().alarms(),
+                it -> it.stream().anyMatch(alarm -> alarm.member().equals(third.self())));
         assertRefusesReads(nodes.getLast());
     }
 
     private static void assertRefusesReads(TestNode node) throws Exception {
-        eventually(() -> node.fetch("/health").contains(WRONG));
+        eventually("the health check reports the corruption", () -> node.fetch("/health"), it -> it.contains(WRONG));
         var read = "{\"key\":\"aw==\",\"serializable\":true}";
         assertThat(node.v3("/kv/range", read)).contains("etcdserver: corrupt cluster");
         assertThat(node.v3("/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))
@@ -114,12 +126,15 @@ final class MaintenanceClusterIT {
         var nodes = start();
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
         var last = nodes.getLast();
-        eventually(() -> last.node().replica().state().kv().revision() == 2);
+        eventually(
+                "the member has revision 2",
+                () -> last.node().replica().state().kv().revision(),
+                it -> it == 2);
         for (var node : nodes) {
             node.close();
         }
         last.start(list(nodes), "--force-new-cluster=true");
-        eventually(last::healthy);
+        last.awaitHealth();
         assertThat(last.node().members().list().list()).hasSize(1);
         assertThat(last.node().replica().state().kv().revision()).isEqualTo(2);
         assertThat(put(last, "k2")).isInstanceOf(ApplyResult.Kv.class);
@@ -128,8 +143,11 @@ final class MaintenanceClusterIT {
         var added = last.node().members().add(List.of(fourth.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Response.Changed.class);
         fourth.start(last.entry() + "," + fourth.entry(), "--initial-cluster-state=existing");
-        eventually(fourth::healthy);
-        eventually(() -> fourth.node().replica().state().kv().revision() == 3);
+        fourth.awaitHealth();
+        eventually(
+                "the member has revision 3",
+                () -> fourth.node().replica().state().kv().revision(),
+                it -> it == 3);
     }
 
     private static ApplyResult put(TestNode node, String key) {
@@ -149,7 +167,7 @@ final class MaintenanceClusterIT {
         for (var node : nodes) {
             node.start(list(nodes), more);
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         return nodes;
     }
 

@@ -2,7 +2,7 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +42,10 @@ final class NodeClusterIT {
     @Test
     void aSingleNodeLeadsItselfAndItsFreshV2IndexIsThree() throws Exception {
         var node = start(1).getFirst();
-        eventually(() -> node.node().replica().state().clusterVersion().equals("3.4.0"));
+        eventually(
+                "the cluster version is decided",
+                () -> node.node().replica().state().clusterVersion(),
+                it -> it.equals("3.4.0"));
         assertThat(node.header("/v2/keys/", "X-Etcd-Index")).contains("3");
         assertThat(node.put("one", "uno")).isTrue();
         assertThat(node.get("one")).contains("\"uno\"");
@@ -65,10 +68,10 @@ final class NodeClusterIT {
         var leader = leader(nodes);
         var others = nodes.stream().filter(node -> node != leader).toList();
         leader.close();
-        eventually(() -> others.stream().allMatch(TestNode::healthy));
+        others.forEach(TestNode::awaitHealth);
         assertThat(others.getFirst().put("a", "while-away")).isTrue();
         leader.start("ignored=http://10.9.9.9:1");
-        eventually(leader::healthy);
+        leader.awaitHealth();
         assertThat(leader.get("a")).contains("while-away");
     }
 
@@ -78,15 +81,15 @@ final class NodeClusterIT {
         for (var node : nodes) {
             node.start(list(nodes), "--snapshot-count=20");
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         var late = nodes.getLast();
         late.close();
-        eventually(nodes.getFirst()::healthy);
+        nodes.getFirst().awaitHealth();
         for (int i = 0; i < 200; i++) {
             assertThat(nodes.getFirst().put("k" + i, "v" + i)).isTrue();
         }
         late.start(list(nodes), "--snapshot-count=20");
-        eventually(late::healthy);
+        late.awaitHealth();
         assertThat(late.get("k0") + late.get("k199")).contains("\"v0\"", "\"v199\"");
     }
 
@@ -97,15 +100,16 @@ final class NodeClusterIT {
         var second = running.add(new TestNode(directory, network, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Response.Changed.class);
-        eventually(() -> !first.healthy()); // the response may arrive before Raft's own count changes
+        // The response may arrive before Raft counts the new member.
+        eventually("the first member has lost its quorum", () -> !first.healthy());
 
         second.start(first.entry() + "," + second.entry(), "--initial-cluster-state=existing");
-        eventually(second::healthy);
+        second.awaitHealth();
         assertThat(second.put("b", "at-the-second")).isTrue();
         assertThat(first.get("b")).contains("at-the-second");
 
-        eventually(() -> second.node().members().list().list().getLast().started());
-        eventually(() -> removed(first, second));
+        awaitAllNames(second);
+        eventually("the member is removed", () -> removed(first, second));
         assertThat(second.node().shutdownReason().get(TestTimeouts.seconds(10), TimeUnit.SECONDS))
                 .isEqualTo(ShutdownCause.Reason.REMOVED);
         second.close();
@@ -126,8 +130,10 @@ final class NodeClusterIT {
     void aWipedMemberMayNotReuseItsIdentity() throws Exception {
         var nodes = start(3);
         var wiped = nodes.getLast();
-        eventually(() -> nodes.getFirst().node().members().list().list().stream()
-                .allMatch(member -> !member.clientUrls().isEmpty()));
+        eventually(
+                "all members have published their URLs",
+                () -> nodes.getFirst().node().members().list().list(),
+                it -> it.stream().allMatch(member -> !member.clientUrls().isEmpty()));
         wiped.close();
         wipe(wiped.directory());
         assertThatThrownBy(() -> wiped.start(list(nodes)))
@@ -141,7 +147,8 @@ final class NodeClusterIT {
         nodes.get(0).start(list(nodes));
         nodes.get(1).start(list(nodes));
         nodes.get(2).start(list(nodes), "--initial-cluster-token=other");
-        eventually(() -> nodes.get(0).healthy() && nodes.get(1).healthy());
+        nodes.get(0).awaitHealth();
+        nodes.get(1).awaitHealth();
         assertThat(nodes.get(0).put("a", "b")).isTrue();
         assertThat(nodes.get(2).healthy()).isFalse();
         assertThat(nodes.get(2).node().replica().clusterId())
@@ -179,14 +186,17 @@ final class NodeClusterIT {
         for (var node : nodes) {
             node.start(list(nodes));
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
-        eventually(() -> nodes.stream().allMatch(NodeClusterIT::knowsAllNames));
+        nodes.forEach(TestNode::awaitHealth);
+        nodes.forEach(NodeClusterIT::awaitAllNames);
         return nodes;
     }
 
     /** A member counts as started, for the guard on changes, once it has published its name. */
-    private static boolean knowsAllNames(TestNode node) {
-        return node.node().members().list().list().stream().allMatch(member -> member.started());
+    private static void awaitAllNames(TestNode node) {
+        eventually(
+                node.name() + " knows all names",
+                () -> node.node().members().list().list(),
+                it -> it.stream().allMatch(member -> member.started()));
     }
 
     private TestNode node(int number) {

@@ -1,7 +1,6 @@
 package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.URI;
@@ -42,7 +41,7 @@ class OwnDiscoveryServiceIT {
     void startTheServiceAndMakeAToken() throws Exception {
         var service = node(SERVICE);
         service.start(service.entry());
-        eventually("the service starts", service::healthy);
+        service.awaitHealth();
         token = get(service.clientUrl() + "/new?size=3");
         assertThat(token).startsWith(service.clientUrl() + "/");
     }
@@ -66,7 +65,7 @@ class OwnDiscoveryServiceIT {
                 started.get();
             }
         }
-        eventually("the cluster gets healthy", () -> three.stream().allMatch(TestNode::healthy));
+        three.forEach(TestNode::awaitHealth);
         assertThat(three.getFirst().put("colour", "red")).isTrue();
         assertThat(three.getLast().get("colour")).contains("red");
     }

@@ -1,7 +1,7 @@
 package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ final class QuotaIT {
     void aFullStoreTakesNoMoreUntilItIsCompactedDefragmentedAndDisarmed() throws Exception {
         try (var node = new TestNode(directory, TestNetwork.allocate(), 1)) {
             node.start(node.entry(), "--quota-backend-bytes=2000000");
-            eventually(node::healthy);
-            eventually(() -> put(node).contains(FULL));
+            node.awaitHealth();
+            eventually("the quota is exceeded", () -> put(node), it -> it.contains(FULL));
 
             assertThat(node.v3("/maintenance/alarm", "{}")).contains("\"alarm\":\"NOSPACE\"");
             assertThat(node.v3("/kv/range", "{\"key\":\"YQ==\",\"keys_only\":true}"))

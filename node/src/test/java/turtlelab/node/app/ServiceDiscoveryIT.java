@@ -2,7 +2,6 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.URI;
@@ -106,7 +105,7 @@ class ServiceDiscoveryIT {
                 started.get();
             }
         }
-        eventually("the cluster gets healthy", () -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
     }
 
     /** etcd 3.6's discovery protocol, using the keys of an older etcd. */

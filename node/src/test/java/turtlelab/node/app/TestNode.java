@@ -1,5 +1,7 @@
 package turtlelab.node.app;
 
+import static turtlelab.common.fixture.Eventually.eventually;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -142,6 +144,11 @@ public final class TestNode implements AutoCloseable {
     public String v3(String path, String json) throws IOException, InterruptedException {
         var body = HttpRequest.BodyPublishers.ofString(json);
         return send(request("/v3" + path).POST(body)).body();
+    }
+
+    /** Waits for a successful health check. A single check may fail on a busy machine, as it has only a second. */
+    public void awaitHealth() {
+        eventually(name + " is healthy", () -> fetch("/health"), it -> it.contains("\"health\":\"true\""));
     }
 
     public boolean healthy() {

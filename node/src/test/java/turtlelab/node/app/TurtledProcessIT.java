@@ -1,7 +1,6 @@
 package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,7 +28,7 @@ final class TurtledProcessIT {
     void aNodeSurvivesSigkillWithEverythingAcknowledgedAndExitsOnSigterm() throws Exception {
         var node = new TestNode(directory, network, 1);
         try (var first = start(node.flags(node.entry()))) {
-            eventually(node::healthy);
+            node.awaitHealth();
             for (int i = 0; i < 50; i++) {
                 assertThat(node.put("k" + i, "v" + i)).isTrue();
             }
@@ -37,7 +36,7 @@ final class TurtledProcessIT {
             first.exitWithin(10);
         }
         try (var second = start(node.flags(node.entry()))) {
-            eventually(node::healthy);
+            node.awaitHealth();
             for (int i = 0; i < 50; i++) {
                 assertThat(node.get("k" + i)).contains("\"v" + i + "\"");
             }

@@ -2,7 +2,7 @@ package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,13 +41,13 @@ final class V2ClusterIT {
     void usersRolesAndHistoryOutliveARestart() throws Exception {
         var node = running.add(new TestNode(directory, network, 1));
         node.start(node.entry());
-        eventually(node::healthy);
+        node.awaitHealth();
         guardKeys(node);
         long index = index(node);
 
         node.close();
         node.start(node.entry());
-        eventually(node::healthy);
+        node.awaitHealth();
 
         keysAreGuarded(node);
         assertHistoryIsKept(node);
@@ -59,7 +59,7 @@ final class V2ClusterIT {
     void aBackupBecomesAClusterOfItsOwn() throws Exception {
         var node = running.add(new TestNode(directory, network, 1));
         node.start(node.entry());
-        eventually(node::healthy);
+        node.awaitHealth();
         assertThat(node.put("kept", "v2")).isTrue();
         assertThat(node.v3("/kv/put", "{\"key\":\"a2V5\"}")).contains("revision");
         node.close();
@@ -70,13 +70,13 @@ final class V2ClusterIT {
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("--force-new-cluster");
         node.start(node.entry(), "--force-new-cluster");
-        eventually(node::healthy);
+        node.awaitHealth();
 
         assertThat(node.get("kept")).contains("\"value\":\"v2\"");
         assertThat(node.v3("/kv/range", "{\"key\":\"a2V5\"}")).contains("\"count\":\"1\"");
         node.close();
         node.start(node.entry());
-        eventually(node::healthy);
+        node.awaitHealth();
         assertThat(node.get("kept")).contains("\"value\":\"v2\"");
     }
 
@@ -84,7 +84,7 @@ final class V2ClusterIT {
     void withoutV2ItsPathsAreNotFoundAndTheRestWorks() throws Exception {
         var node = running.add(new TestNode(directory, network, 1));
         node.start(node.entry(), "--enable-v2=false");
-        eventually(node::healthy);
+        node.awaitHealth();
         for (var path : List.of("/v2/keys/a", "/v2/members", "/v2/stats/self", "/v2/machines")) {
             var reply = get(node, path);
             assertThat(reply.status()).as(path).isEqualTo(404);
@@ -103,19 +103,21 @@ final class V2ClusterIT {
         for (var node : nodes) {
             node.start(cluster, "--snapshot-count=20", "--bcrypt-cost=4");
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         var first = nodes.getFirst();
         var late = nodes.getLast();
         late.close();
-        eventually(first::healthy);
+        first.awaitHealth();
         guardKeys(first);
         for (int i = 0; i < 200; i++) {
             first.v3("/kv/put", "{\"key\":\"YQ==\"}");
         }
 
         late.start(cluster, "--snapshot-count=20", "--bcrypt-cost=4");
-        eventually(() -> late.node().replica().state().v2Auth().enabled());
-        eventually(late::healthy);
+        eventually(
+                "the late member has authentication enabled",
+                () -> late.node().replica().state().v2Auth().enabled());
+        late.awaitHealth();
 
         keysAreGuarded(late);
         assertHistoryIsKept(late);

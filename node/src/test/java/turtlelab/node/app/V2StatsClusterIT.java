@@ -1,7 +1,7 @@
 package turtlelab.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class V2StatsClusterIT {
             for (var node : nodes) {
                 running.add(node.start(cluster));
             }
-            eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+            nodes.forEach(TestNode::awaitHealth);
             var leader =
                     nodes.stream().filter(V2StatsClusterIT::leads).findFirst().orElseThrow();
             for (int i = 0; i < WRITES; i++) {
@@ -48,7 +48,10 @@ final class V2StatsClusterIT {
                 assertThat(number("sendAppendRequestCnt", self) >= 2 * WRITES).isEqualTo(leads);
                 assertThat(number("recvAppendRequestCnt", self) >= WRITES).isEqualTo(!leads);
                 assertThat(self).contains(leads ? "\"sendPkgRate\":" : "\"recvPkgRate\":");
-                eventually(() -> number("setsSuccess", of(node, "/v2/stats/store")) == WRITES);
+                eventually(
+                        "the member has counted all writes",
+                        () -> number("setsSuccess", of(node, "/v2/stats/store")),
+                        it -> it == WRITES);
             }
             theStoreIsGraphed(leader);
         }

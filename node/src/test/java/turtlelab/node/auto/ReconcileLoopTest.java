@@ -1,6 +1,6 @@
 package turtlelab.node.auto;
 
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.time.Duration;
 import java.util.List;
@@ -50,16 +50,16 @@ class ReconcileLoopTest {
     void aNewLeaderReconcilesAtOnce() throws InterruptedException {
         var term = replica.status().term();
         lead();
-        eventually(() -> termsOfDecisions().equals(List.of(term)));
+        eventually("the decision is of the current term", this::termsOfDecisions, it -> it.equals(List.of(term)));
     }
 
     @Test
     void aReelectedLeaderReconcilesAtOnceToo() throws InterruptedException {
         lead();
-        eventually(() -> !termsOfDecisions().isEmpty());
+        eventually("a decision is recorded", this::termsOfDecisions, it -> !it.isEmpty());
         replica.becomeLeader();
         lead();
         var term = replica.status().term();
-        eventually(() -> termsOfDecisions().equals(List.of(term)));
+        eventually("the decision is of the current term", this::termsOfDecisions, it -> it.equals(List.of(term)));
     }
 }

@@ -1,6 +1,6 @@
 package turtlelab.node.differential;
 
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -29,7 +29,7 @@ public record OracleServer(String url, AutoCloseable server) implements AutoClos
         var node = new TestNode(folder, TestNetwork.allocate(), 1);
         node.start("", withDefaults(flags));
         try {
-            eventually("the node's start", () -> SingleMember.hasStarted(node.clientUrl()));
+            eventually("the node has started", () -> SingleMember.hasStarted(node.clientUrl()));
         } catch (AssertionError e) {
             node.close();
             throw e;

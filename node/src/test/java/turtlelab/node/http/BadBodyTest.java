@@ -1,6 +1,7 @@
 package turtlelab.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -11,7 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.base.TestTimeouts;
-import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.RequestLimits;
 
 /** Tests malformed request bodies, and bodies that compete for memory. */
@@ -77,17 +77,15 @@ class BadBodyTest {
     }
 
     /** Waits until the earlier requests have been admitted. */
-    private void awaitNoMoreMemory() throws IOException {
-        long declared = BodyBudget.MAX_BODY_BYTES;
-        long deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(60));
-        String status;
-        do {
-            try (var late = client(HEAD + "Content-Length: " + declared + "\r\n\r\n{")) {
-                late.shutdownOutput(); // do not wait for a request that is admitted after all
-                status = statusLine(late);
-            }
-        } while (!status.contains(" 429 ") && !TimeSource.SYSTEM.isPast(deadline));
-        assertThat(status).contains(" 429 ");
+    private void awaitNoMoreMemory() {
+        eventually("a large request is refused", this::statusOfALargeRequest, it -> it.contains(" 429 "));
+    }
+
+    private String statusOfALargeRequest() throws IOException {
+        try (var late = client(HEAD + "Content-Length: " + BodyBudget.MAX_BODY_BYTES + "\r\n\r\n{")) {
+            late.shutdownOutput(); // do not wait for a request that is admitted after all
+            return statusLine(late);
+        }
     }
 
     private Socket client(String request) throws IOException {

@@ -3,6 +3,7 @@ package turtlelab.node.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -14,8 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,15 +126,12 @@ class JetcdLockTest {
         return wait(client.getLeaseClient().grant(600)).getID();
     }
 
-    private void eventuallyQueued(long count) throws Exception {
+    private void eventuallyQueued(long count) {
         var prefix = GetOption.builder().isPrefix(true).withCountOnly(true).build();
-        for (int i = 0; i < 500; i++) {
-            if (wait(client.getKVClient().get(bytes("l/"), prefix)).getCount() == count) {
-                return;
-            }
-            LockSupport.parkNanos(20_000_000);
-        }
-        throw new TimeoutException("never were there " + count + " in the queue");
+        eventually(
+                "the queue has length " + count,
+                () -> wait(client.getKVClient().get(bytes("l/"), prefix)).getCount(),
+                it -> it == count);
     }
 
     private static <T> T wait(CompletableFuture<T> future) throws Exception {

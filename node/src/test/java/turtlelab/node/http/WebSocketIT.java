@@ -1,7 +1,7 @@
 package turtlelab.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -218,9 +218,9 @@ class WebSocketIT {
         }
         try (var waiting = new Client(port.address(), "/v3/lock/lock")) {
             assertThat(waiting.send(name)).isTrue();
-            eventually(() -> queued() == 2);
+            eventually("the lock's queue has length 2", this::queued, it -> it == 2);
         }
-        eventually(() -> queued() == 1);
+        eventually("the lock's queue has length 1", this::queued, it -> it == 1);
     }
 
     private int queued() throws Exception {
@@ -231,6 +231,9 @@ class WebSocketIT {
     }
 
     private void eventuallyWatched(int watches) throws Exception {
-        eventually(() -> port.watches().stats().watches() == watches);
+        eventually(
+                "the number of watches is " + watches,
+                () -> port.watches().stats().watches(),
+                it -> it == watches);
     }
 }

@@ -1,7 +1,7 @@
 package turtlelab.node.labcontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -18,11 +18,11 @@ class FaultyDiskTest {
             return true;
         });
         var thread = Thread.ofPlatform().daemon().name("sync").start(sync);
-        eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        eventually("the sync is delayed", thread::getState, it -> it == Thread.State.TIMED_WAITING);
 
         disk.set(NodeFaults.NONE);
 
-        eventually(sync::isDone);
+        eventually("the sync has ended", sync::isDone);
         assertThat(sync.get()).isTrue();
     }
 }

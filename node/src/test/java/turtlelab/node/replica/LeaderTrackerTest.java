@@ -1,7 +1,7 @@
 package turtlelab.node.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.util.ArrayList;
 import java.util.List;

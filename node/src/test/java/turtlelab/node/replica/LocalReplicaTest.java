@@ -1,7 +1,7 @@
 package turtlelab.node.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -92,7 +92,7 @@ class LocalReplicaTest {
         var future = replica.execute(put("a"));
         assertThat(consensus.proposed()).isZero();
         findLeader();
-        eventually(() -> consensus.proposed() == 1);
+        eventually("proposal 1 is made", consensus::proposed, it -> it == 1);
         apply(consensus.proposal(0).data());
         replica.endOfBatch();
         assertThat(await(future)).isInstanceOf(Outcome.Applied.class);
@@ -128,7 +128,7 @@ class LocalReplicaTest {
         var future = answered();
         var refused = consensus.proposal(0).refused();
         consensus.proposals.clear();
-        eventually(() -> {
+        eventually("the future is collected", () -> {
             System.gc();
             return future.get() == null;
         });
@@ -147,9 +147,9 @@ class LocalReplicaTest {
     @Test
     void aProposalRefusedForWantOfALeaderIsMadeAgain() {
         var future = replica.execute(put("a"));
-        eventually(() -> consensus.proposed() == 1); // by the timer or this thread
+        eventually("proposal 1 is made", consensus::proposed, it -> it == 1); // by the timer or this thread
         consensus.proposal(0).refused().accept(RaftRefusal.NO_LEADER);
-        eventually(() -> consensus.proposed() == 2);
+        eventually("proposal 2 is made", consensus::proposed, it -> it == 2);
         assertThat(consensus.proposal(1).data()).isEqualTo(consensus.proposal(0).data());
         consensus.proposal(1).refused().accept(RaftRefusal.OVERLOADED);
         assertThat(await(future)).isEqualTo(new Outcome.NotApplied(RaftRefusal.OVERLOADED));
@@ -182,7 +182,7 @@ class LocalReplicaTest {
         consensus.read(0).confirmed(0);
         assertThat(await(first).confirmed()).isTrue();
         assertThat(second).isNotDone();
-        eventually(() -> consensus.readCount() == 2);
+        eventually("read round 2 has begun", consensus::readCount, it -> it == 2);
         consensus.read(1).confirmed(1);
         assertThat(second).isNotDone();
         applyOne();
@@ -195,7 +195,7 @@ class LocalReplicaTest {
         var timerRan = replica.awaitApplied(1);
         time.advance(Duration.ofSeconds(1));
         var read = replica.readIndex();
-        eventually(() -> consensus.readCount() == 1);
+        eventually("read round 1 has begun", consensus::readCount, it -> it == 1);
         time.advance(TIMEOUT.minusSeconds(1));
         await(timerRan);
         consensus.read(0).confirmed(0);
@@ -216,7 +216,7 @@ class LocalReplicaTest {
         loseLeader();
         consensus.read(0).refused(RaftRefusal.NO_LEADER);
         findLeader();
-        eventually(() -> consensus.readCount() == 2);
+        eventually("read round 2 has begun", consensus::readCount, it -> it == 2);
         consensus.read(1).confirmed(0);
         assertThat(await(read).confirmed()).isTrue();
     }
@@ -303,7 +303,7 @@ class LocalReplicaTest {
             apply(encoded(put("k" + i % 10)));
         }
         replica.endOfBatch();
-        eventually(() -> replica.durableIndex() == 10_000);
+        eventually("all entries are durable", replica::durableIndex, it -> it == 10_000);
     }
 
     @Test

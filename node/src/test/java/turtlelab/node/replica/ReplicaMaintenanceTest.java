@@ -1,7 +1,7 @@
 package turtlelab.node.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ class ReplicaMaintenanceTest {
             apply(encoded(put("k" + i, 1)));
         }
         replica.endOfBatch();
-        eventually(() -> consensus.proposed() == 1);
+        eventually("proposal 1 is made", consensus::proposed, it -> it == 1);
     }
 
     @Test

@@ -3,7 +3,7 @@ package turtlelab.node.stress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -155,7 +155,7 @@ final class FullHeapIT {
         var advice = Pattern.compile("start it with TURTLED_HEAP=(\\d+m)");
         String heap;
         try (var small = startWithHeap("64m", node)) {
-            eventually(() -> advice.matcher(small.output()).find());
+            eventually("the log recommends a heap size", small::output, advice.asPredicate());
             heap = advice.matcher(small.output())
                     .results()
                     .findFirst()
@@ -188,7 +188,10 @@ final class FullHeapIT {
         var client = connect(node);
         assertThat(client.v2("GET", "/keys/k?wait=true", "")).contains("no memory for more v2 watches");
         assertThat(client.v2("PUT", "/keys/k", "value=v")).isEmpty();
-        eventually(() -> client.v2("GET", "/keys/k?wait=true&waitIndex=1", "").isEmpty());
+        eventually(
+                "a watch is accepted again",
+                () -> client.v2("GET", "/keys/k?wait=true&waitIndex=1", ""),
+                it -> it.isEmpty());
     }
 
     /** Returns the first error. */
@@ -219,7 +222,10 @@ final class FullHeapIT {
     }
 
     private static void awaitIndex(TestNode node, ServerProcess process, long index) {
-        eventually(() -> !process.isAlive() || appliedIndex(node) >= index);
+        eventually(
+                node.name() + " has applied index " + index,
+                () -> process.isAlive() ? appliedIndex(node) : index,
+                it -> it >= index);
         assertThat(process.isAlive()).as(process::output).isTrue();
     }
 

@@ -1,7 +1,7 @@
 package turtlelab.node.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -97,7 +97,9 @@ final class HeapTableIT {
     private ServerProcess start(TestNode node, Cell cell) throws Exception {
         var process = ServerProcess.startTurtled(
                 directory.resolve("log"), Map.of("TURTLED_HEAP", cell.heap + "m"), node.flags(node.entry()));
-        eventually(() -> !process.isAlive() || node.fetch("/health").contains("health"));
+        eventually(
+                "the node serves or has exited",
+                () -> !process.isAlive() || node.fetch("/health").contains("health"));
         assertThat(process.isAlive()).as(process::output).isTrue();
         return process;
     }

@@ -1,6 +1,7 @@
 package turtlelab.node.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
@@ -13,7 +14,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -92,8 +93,9 @@ final class ManyLeasesIT {
     @Test
     void manyLeasesThatExpireTogetherDoNotBlockWrites() throws Exception {
         double before = expired();
+        long start = System.nanoTime();
         grant(EXPIRING, 2);
-        long from = untilTheFirstEnds(before);
+        long from = untilTheFirstEnds(before, start);
         double last = before;
         while (last < before + EXPIRING) {
             put();
@@ -106,15 +108,17 @@ final class ManyLeasesIT {
     }
 
     /** A moment after which all of them end, not long before the first does. */
-    private static long untilTheFirstEnds(double before) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        long none = System.nanoTime();
-        for (long asked = none; expired() == before; asked = System.nanoTime()) {
-            none = asked;
-            assertThat(asked).isLessThan(deadline);
-            LockSupport.parkNanos(10_000_000);
-        }
-        return none;
+    private static long untilTheFirstEnds(double before, long start) {
+        var none = new AtomicLong(start);
+        eventually("the first lease expires", () -> {
+            long asked = System.nanoTime();
+            if (expired() > before) {
+                return true;
+            }
+            none.set(asked);
+            return false;
+        });
+        return none.get();
     }
 
     private void grant(int leases, long ttlSeconds) throws Exception {

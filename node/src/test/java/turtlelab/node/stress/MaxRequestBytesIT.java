@@ -2,7 +2,7 @@ package turtlelab.node.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
@@ -53,7 +53,8 @@ final class MaxRequestBytesIT {
         var all = large.entry() + "," + usual.entry();
         large.start(all, ALLOWED);
         usual.start(all);
-        eventually(() -> large.healthy() && usual.healthy());
+        large.awaitHealth();
+        usual.awaitHealth();
         for (var leader : List.of(usual, large, usual)) {
             lead(leader, leader == usual ? large : usual);
             var _ = kv(large)
@@ -70,7 +71,7 @@ final class MaxRequestBytesIT {
 
     private static void lead(TestNode wanted, TestNode other) {
         var self = wanted.node().replica().self();
-        eventually(() -> {
+        eventually("the transferee leads", () -> {
             if (wanted.node().replica().status().leader().equals(self)) {
                 return true;
             }

@@ -2,7 +2,7 @@ package turtlelab.node.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
@@ -87,7 +87,8 @@ final class StreamPressureIT {
     @AfterEach
     void disconnect() throws InterruptedException {
         channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
-        eventually(() -> metric("etcd_debugging_mvcc_watch_stream_total") == 0);
+        eventually(
+                "all watch streams are closed", () -> metric("etcd_debugging_mvcc_watch_stream_total"), it -> it == 0);
     }
 
     @Test

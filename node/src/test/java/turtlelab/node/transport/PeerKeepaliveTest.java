@@ -1,7 +1,7 @@
 package turtlelab.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -55,11 +56,11 @@ final class PeerKeepaliveTest {
             network.membershipChanged(other(mute.getLocalPort()));
             try (var accepted = mute.accept()) {
                 accepted.getOutputStream().write(handshakeResponse());
-                eventually(() -> network.activeFor(OTHER).isPresent());
+                eventually("the link is active", () -> network.activeFor(OTHER), Optional::isPresent);
                 var much = List.of(Bytes.wrap(new byte[8 << 20]));
                 network.send(OTHER, new RaftMessage.ForwardedCommands(SELF, OTHER, 1, 1, much));
                 time.advance(Duration.ofSeconds(6));
-                eventually(() -> network.activeFor(OTHER).isEmpty());
+                eventually("the link is inactive", () -> network.activeFor(OTHER), it -> it.isEmpty());
                 assertThat(network.statuses().getFirst().problem()).isEqualTo("no response for 5 s");
             }
         }

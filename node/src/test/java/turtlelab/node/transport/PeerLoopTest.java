@@ -1,6 +1,7 @@
 package turtlelab.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -63,10 +64,14 @@ class PeerLoopTest {
             loop.sleep(LONG);
             awake.countDown();
         });
-        for (int i = 0; i < 100 && !awake.await(100, TimeUnit.MILLISECONDS); i++) {
-            loop.wake();
-        }
-        assertThat(awake.getCount()).isZero();
+        eventually(
+                "both sleeps have ended",
+                Duration.ofNanos(LONG / 2),
+                () -> {
+                    loop.wake();
+                    return awake.getCount();
+                },
+                it -> it == 0);
     }
 
     @Test

@@ -1,11 +1,12 @@
 package turtlelab.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,7 +28,7 @@ final class PeerTransportTest {
             b.send(a.id(), 8);
             assertThat(b.nextTerm()).isEqualTo(7);
             assertThat(a.nextTerm()).isEqualTo(8);
-            eventually(() -> a.transport().activeFor(b.id()).isPresent());
+            eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
             assertThat(a.roundTrips.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
                     .isPositive();
         }
@@ -38,7 +39,7 @@ final class PeerTransportTest {
         try (var a = TestPeer.open(1, 1);
                 var b = TestPeer.open(1, 2)) {
             setPeers(a, b.asPeer());
-            eventually(() -> a.transport().activeFor(b.id()).isPresent());
+            eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
             for (int term = 0; term < 5000; term++) {
                 a.send(b.id(), term);
             }
@@ -55,7 +56,7 @@ final class PeerTransportTest {
             setPeers(leader, leader.asPeer(), joiner.asPeer());
             leader.send(joiner.id(), 7);
             assertThat(joiner.nextTerm()).isEqualTo(7);
-            eventually(() -> joiner.transport().activeFor(leader.id()).isPresent());
+            eventually("the link is active", () -> joiner.transport().activeFor(leader.id()), Optional::isPresent);
             joiner.send(leader.id(), 8);
             assertThat(leader.nextTerm()).isEqualTo(8);
         }
@@ -69,7 +70,8 @@ final class PeerTransportTest {
             setPeers(a, b.asPeer());
             setPeers(stranger, b.asPeer());
             stranger.send(b.id(), 6);
-            eventually(() -> problem(stranger).equals("cluster ID mismatch"));
+            eventually(
+                    "the link reports the mismatch", () -> problem(stranger), it -> it.equals("cluster ID mismatch"));
             a.send(b.id(), 7);
             assertThat(b.nextTerm()).isEqualTo(7);
             assertThat(b.heard).isEmpty();
@@ -82,7 +84,10 @@ final class PeerTransportTest {
         try (var a = TestPeer.open(1, 1);
                 var b = TestPeer.open(1, 2)) {
             setPeers(a, new Peer(new MemberId(5), b.asPeer().peerUrls(), false));
-            eventually(() -> problem(a).equals("member ID mismatch: found 2 at that URL"));
+            eventually(
+                    "the link reports the mismatch",
+                    () -> problem(a),
+                    it -> it.equals("member ID mismatch: found 2 at that URL"));
         }
     }
 
@@ -110,15 +115,18 @@ final class PeerTransportTest {
             try (var b = TestPeer.open(1, 2)) {
                 port = b.port();
                 setPeers(a, b.asPeer());
-                eventually(() -> a.transport().activeFor(b.id()).isPresent());
+                eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
             }
-            eventually(() -> !a.transport().statuses().getFirst().active());
+            eventually("the link is inactive", () -> a.transport().statuses().getFirst(), it -> !it.active());
             assertThat(a.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
                     .isEqualTo("unreachable 2");
             try (var b = TestPeer.open(1, 2, port)) {
-                eventually(() -> a.transport().activeFor(b.id()).isPresent());
+                eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
                 a.send(b.id(), 9);
-                eventually(() -> b.heard.stream().anyMatch(message -> message.term() == 9));
+                eventually(
+                        "the message arrives",
+                        () -> b.heard,
+                        it -> it.stream().anyMatch(message -> message.term() == 9));
             }
         }
     }
@@ -129,7 +137,7 @@ final class PeerTransportTest {
                 var b = TestPeer.open(1, 2);
                 var silent = new Socket()) {
             setPeers(a, b.asPeer());
-            eventually(() -> a.transport().activeFor(b.id()).isPresent());
+            eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
             silent.connect(b.address());
             var random = new Random(4711);
             for (int i = 0; i < 50; i++) {

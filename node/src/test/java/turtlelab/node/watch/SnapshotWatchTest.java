@@ -1,7 +1,7 @@
 package turtlelab.node.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,9 +75,9 @@ class SnapshotWatchTest {
         install();
         put(follower, 301);
         put(follower, 302);
-        eventually(() -> reader.revisions(0).size() >= 292);
-        eventually(() -> reader.revisions(1).size() >= 301);
-        eventually(() -> reader.revisions(2).size() >= 53);
+        eventually("watch 0 has its events", () -> reader.revisions(0).size(), it -> it >= 292);
+        eventually("watch 1 has its events", () -> reader.revisions(1).size(), it -> it >= 301);
+        eventually("watch 2 has its events", () -> reader.revisions(2).size(), it -> it >= 53);
         assertThat(reader.revisions(0)).isEqualTo(fromTo(12, 303));
         assertThat(reader.revisions(1)).isEqualTo(fromTo(3, 303));
         assertThat(reader.revisions(2)).isEqualTo(fromTo(251, 303));
@@ -92,8 +92,11 @@ class SnapshotWatchTest {
         leader.endOfBatch();
         install();
         put(follower, 300);
-        eventually(() -> reader.received.contains(new WatchStreamResponse.Compacted(0, 200)));
-        eventually(() -> reader.revisions(1).size() >= 51);
+        eventually(
+                "watch 0 is canceled as compacted",
+                () -> reader.received,
+                it -> it.contains(new WatchStreamResponse.Compacted(0, 200)));
+        eventually("watch 1 has its events", () -> reader.revisions(1).size(), it -> it >= 51);
         assertThat(reader.revisions(0)).isEmpty();
         assertThat(reader.revisions(1)).isEqualTo(fromTo(250, 300));
         assertThat(reader.received).doesNotContain(new WatchStreamResponse.Compacted(1, 200));
@@ -109,17 +112,17 @@ class SnapshotWatchTest {
         }
         putAtLeader(21, 6000);
         install();
-        eventually(() -> watchHub.stats().slow() == 1);
+        eventually("the watch counts as slow", () -> watchHub.stats().slow(), it -> it == 1);
         reader.takes = true;
         stream.ready();
-        eventually(() -> reader.revisions(0).size() >= 5990);
+        eventually("watch 0 has its events", () -> reader.revisions(0).size(), it -> it >= 5990);
         assertThat(reader.revisions(0)).isEqualTo(fromTo(12, 6001));
     }
 
     private void ask(WatchStreamRequest.Create watch) {
         int answers = reader.received.size();
         stream.request(watch);
-        eventually(() -> reader.received.size() > answers);
+        eventually("the watch is created", reader.received::size, it -> it > answers);
     }
 
     private void putAtLeader(long from, long to) {

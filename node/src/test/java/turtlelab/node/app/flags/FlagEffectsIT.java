@@ -2,7 +2,6 @@ package turtlelab.node.app.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +98,7 @@ final class FlagEffectsIT {
         var classes = folder.resolve(name + ".classes");
         var jvm = Map.of("_JAVA_OPTIONS", "-Xlog:class+load:file=" + classes);
         try (var _ = ServerProcess.startTurtled(folder.resolve("log"), jvm, flags)) {
-            eventually(node::healthy);
+            node.awaitHealth();
         }
         return Files.readString(classes).replaceAll(" source: .*", "");
     }
@@ -107,7 +106,7 @@ final class FlagEffectsIT {
     private TestNode start(int number, String... flags) throws Exception {
         var node = new TestNode(folder, NETWORK, number);
         node.start(node.entry(), flags);
-        eventually(node::healthy);
+        node.awaitHealth();
         return node;
     }
 }

@@ -41,8 +41,7 @@ record AutoClusterProbe(List<String> clients) {
     }
 
     /** Whether these are the voters and there are no learners. */
-    boolean consistsOf(List<String> names) throws IOException, GatewayException {
-        var members = members();
+    static boolean consistsOf(List<RemoteMember> members, List<String> names) {
         return members.stream().noneMatch(RemoteMember::learner)
                 && members.stream().map(RemoteMember::name).sorted().toList().equals(names);
     }

@@ -1,7 +1,7 @@
 package turtlelab.node.app.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetSocketAddress;
@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -53,7 +54,7 @@ class AutomaticClusterIT {
                 fixture.host(number, fixture.seeds());
             }
             var clusterProbe = fixture.probe();
-            eventually("five offer", () -> clusterProbe.state().volunteers().size() == 5);
+            eventually("five hosts volunteer", () -> clusterProbe.state().volunteers(), it -> it.size() == 5);
             assertThat(clusterProbe.voters()).containsExactly("h1");
             clusterProbe.keys().put("colour", "red", 0);
 
@@ -63,8 +64,7 @@ class AutomaticClusterIT {
             fixture.awaitVoters("h1", "h2", "h3", "h4", "h5");
             fixture.size("3");
             fixture.awaitVoters("h1", "h2", "h3");
-            eventually(
-                    "all offer still", () -> clusterProbe.state().volunteers().size() == 5);
+            eventually("all hosts still volunteer", () -> clusterProbe.state().volunteers(), it -> it.size() == 5);
             fixture.size("5");
             fixture.awaitVoters("h1", "h2", "h3", "h4", "h5"); // on the same ports and folders
 
@@ -86,7 +86,7 @@ class AutomaticClusterIT {
             fixture.host(2, fixture.seeds());
             fixture.host(3, fixture.seeds());
             var clusterProbe = fixture.probe();
-            eventually("three offer", () -> clusterProbe.state().volunteers().size() == 3);
+            eventually("three hosts volunteer", () -> clusterProbe.state().volunteers(), it -> it.size() == 3);
 
             put(fixture, "/_mgmt/idealClusterSize", "3");
             fixture.awaitVoters("h1", "h2", "h3");
@@ -148,9 +148,9 @@ class AutomaticClusterIT {
         try (var fixture = new TestHostCluster(folder)) {
             fixture.host(1, "--ideal-cluster-size=1");
             var clusterProbe = fixture.probe();
-            eventually("h1 offers", () -> clusterProbe.offers("h1"));
+            eventually("h1 volunteers", () -> clusterProbe.offers("h1"));
             clusterProbe.keys().revoke(clusterProbe.keys().leases().getFirst());
-            eventually("h1 offers again", () -> clusterProbe.offers("h1"));
+            eventually("h1 volunteers again", () -> clusterProbe.offers("h1"));
         }
     }
 
@@ -161,7 +161,7 @@ class AutomaticClusterIT {
             fixture.host(1, "--ideal-cluster-size=2");
             fixture.awaitVoters("h1");
             var intruder = fixture.conflictingProcess(1); // bootstraps on the same ports
-            eventually("h1 offers", () -> fixture.probe().offers("h1"));
+            eventually("h1 volunteers", () -> fixture.probe().offers("h1"));
             var other = fixture.host(9, fixture.seeds(), "--hostname=h1");
             assertThat(other.result()
                             .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
@@ -169,8 +169,7 @@ class AutomaticClusterIT {
                     .hasMessage("the name h1 is in use by another host of this cluster: give each its own --hostname");
             var client = fixture.host(8, fixture.seeds(), "--no-server");
             var keys = fixture.probe().keys();
-            eventually(
-                    "h8 is there", () -> keys.get(AutoClusterKeys.NAME + "h8").isPresent());
+            eventually("h8 has registered its name", () -> keys.get(AutoClusterKeys.NAME + "h8"), Optional::isPresent);
             assertThat(fixture.probe().offers("h8")).isFalse();
             assertThat(client.result()).isNotDone();
 
@@ -240,26 +239,27 @@ class AutomaticClusterIT {
                 var phase = phases.get(number - 3);
                 var name = "h" + number;
                 var victim = fixture.process(number, fixture.seeds(), SHORT_LEASE);
-                eventually(name + " offers", () -> clusterProbe.offers(name));
+                eventually(name + " volunteers", () -> clusterProbe.offers(name));
                 if (phase == Phase.NOMINATED) {
                     victim.pause(); // so it cannot start
                 }
                 fixture.size("3");
-                eventually("nominated", () -> clusterProbe.members().size() == 3);
+                eventually("the host is nominated", clusterProbe::members, it -> it.size() == 3);
                 if (phase == Phase.JOINING) {
                     clusterProbe.keys().put(AutoClusterKeys.PAUSED, "so it gets no vote", 0);
-                    eventually("started", () -> clusterProbe.learners().equals(List.of(name)));
+                    eventually("the learner has started", clusterProbe::learners, it -> it.equals(List.of(name)));
                 }
                 if (phase == Phase.PROMOTED) {
-                    eventually("promoted", () -> clusterProbe.voters().contains(name));
+                    eventually("the learner is promoted", clusterProbe::voters, it -> it.contains(name));
                 }
                 victim.kill();
                 clusterProbe.keys().put("killed", name, 0); // the cluster keeps committing throughout
                 clusterProbe.keys().delete(AutoClusterKeys.PAUSED);
                 fixture.awaitVoters("h1", "h2");
                 eventually(
-                        "left alone",
-                        () -> clusterProbe.state().flags().penalised().contains(name));
+                        "the killed host is penalised",
+                        () -> clusterProbe.state().flags().penalised(),
+                        it -> it.contains(name));
                 fixture.size("2");
             }
             assertThat(clusterProbe.keys().get("killed").orElseThrow().value()).isEqualTo("h" + (2 + tried));
@@ -288,21 +288,23 @@ class AutomaticClusterIT {
             fixture.awaitVoters("h1", "h2", "h3");
             fixture.host(4, startBarrier::wrap, fixture.seeds(), DEAD_SOON);
             var clusterProbe = fixture.probe();
-            eventually("h4 offers", () -> clusterProbe.offers("h4"));
+            eventually("h4 volunteers", () -> clusterProbe.offers("h4"));
 
             advance(fixture, startBarrier, phase);
             clusterProbe.keys().put("killed", phase.name(), 0);
             leader.kill();
             startBarrier.open();
-            eventually("somebody leads", () -> clusterProbe.keys().get("killed").isPresent());
+            eventually("a new leader serves reads", () -> clusterProbe.keys().get("killed"), Optional::isPresent);
             clusterProbe.keys().delete(AutoClusterKeys.PAUSED);
             fixture.awaitVoters("h2", "h3", "h4");
             eventually(
-                    "left alone", () -> clusterProbe.state().flags().penalised().contains("h1"));
+                    "the killed host is penalised",
+                    () -> clusterProbe.state().flags().penalised(),
+                    it -> it.contains("h1"));
             assertThat(clusterProbe.keys().get("killed").orElseThrow().value()).isEqualTo(phase.name());
 
             var back = fixture.process(1, SHORT_LEASE);
-            eventually("h1 offers", () -> clusterProbe.offers("h1"));
+            eventually("h1 volunteers", () -> clusterProbe.offers("h1"));
             assertThat(clusterProbe.voters()).containsExactly("h2", "h3", "h4");
             back.kill(); // G16: while it waits
             eventually("h1 is gone", () -> !clusterProbe.offers("h1"));
@@ -315,20 +317,23 @@ class AutomaticClusterIT {
         var clusterProbe = fixture.probe();
         startBarrier.block();
         fixture.size("4");
-        eventually("nominated", () -> clusterProbe.learners().equals(List.of("")));
+        eventually("the host is nominated", clusterProbe::learners, it -> it.equals(List.of("")));
         if (phase == Phase.JOINING) {
             clusterProbe.keys().put(AutoClusterKeys.PAUSED, "so it gets no vote", 0);
         }
         if (phase != Phase.NOMINATED) {
             startBarrier.open();
-            eventually("started", () -> clusterProbe.members().stream().allMatch(RemoteMember::started));
+            eventually(
+                    "the learner has started",
+                    clusterProbe::members,
+                    it -> it.stream().allMatch(RemoteMember::started));
         }
         if (phase == Phase.PROMOTED || phase == Phase.LET_GO) {
-            eventually("promoted", () -> clusterProbe.voters().size() == 4);
+            eventually("the learner is promoted", clusterProbe::voters, it -> it.size() == 4);
         }
         if (phase == Phase.LET_GO) {
             fixture.size("3");
-            eventually("let go", () -> clusterProbe.voters().size() == 3);
+            eventually("a voter is removed", clusterProbe::voters, it -> it.size() == 3);
         }
     }
 }

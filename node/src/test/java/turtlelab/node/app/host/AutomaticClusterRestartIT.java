@@ -1,10 +1,11 @@
 package turtlelab.node.app.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,10 +40,10 @@ class AutomaticClusterRestartIT {
             for (int number = 1; number <= 3; number++) {
                 fixture.host(number); // without seeds
             }
-            eventually("red", () -> clusterProbe.keys().get("colour").isPresent());
+            eventually("the key is readable again", () -> clusterProbe.keys().get("colour"), Optional::isPresent);
             assertThat(clusterProbe.keys().get("colour").orElseThrow().value()).isEqualTo("red");
             assertThat(clusterProbe.members()).isEqualTo(before);
-            eventually("all offer", () -> clusterProbe.state().volunteers().size() == 3);
+            eventually("all hosts volunteer", () -> clusterProbe.state().volunteers(), it -> it.size() == 3);
             clusterProbe.keys().put("colour", "blue", 0);
         }
     }
@@ -53,19 +54,19 @@ class AutomaticClusterRestartIT {
         try (var fixture = new TestHostCluster(folder)) {
             start(fixture, "--ideal-cluster-size=3");
             var clusterProbe = fixture.probe();
-            eventually("three members", () -> clusterProbe.voters().size() == 3);
+            eventually("the cluster has three voters", clusterProbe::voters, it -> it.size() == 3);
             clusterProbe.keys().put("colour", "red", 0);
             var before = clusterProbe.members();
             fixture.abandonAll();
 
             start(fixture); // each with its own data, and the first one without seeds
-            eventually("red", () -> clusterProbe.keys().get("colour").isPresent());
+            eventually("the key is readable again", () -> clusterProbe.keys().get("colour"), Optional::isPresent);
             assertThat(clusterProbe.members()).isEqualTo(before);
-            eventually("four offer", () -> clusterProbe.state().volunteers().size() == 4);
+            eventually("four hosts volunteer", () -> clusterProbe.state().volunteers(), it -> it.size() == 4);
             fixture.leaveAll(); // each is removed, and the last one keeps all the data
 
             start(fixture);
-            eventually("three members", () -> clusterProbe.voters().size() == 3);
+            eventually("the cluster has three voters", clusterProbe::voters, it -> it.size() == 3);
             assertThat(clusterProbe.keys().get("colour").orElseThrow().value()).isEqualTo("red");
             assertThat(clusterProbe.state().size().wanted()).isEqualTo(3);
         }

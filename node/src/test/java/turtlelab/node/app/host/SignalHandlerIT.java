@@ -1,7 +1,7 @@
 package turtlelab.node.app.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -34,18 +34,18 @@ final class SignalHandlerIT {
             fixture.awaitVoters("h1", "h2");
             clusterProbe.keys().put(AutoClusterKeys.PAUSED, "so that nobody is let go", 0);
             hasty.interrupt();
-            eventually("h2 waits", () -> !clusterProbe.offers("h2"));
+            eventually("h2 no longer volunteers", () -> !clusterProbe.offers("h2"));
             hasty.interrupt();
             assertThat(hasty.exitWithin(20)).isZero();
             assertThat(hasty.output()).contains("without waiting for member removal", "stopped without member removal");
             assertThat(clusterProbe.voters()).containsExactly("h1", "h2");
 
             var stuck = fixture.process(2, LEASE);
-            eventually("h2 offers", () -> clusterProbe.offers("h2"));
+            eventually("h2 volunteers", () -> clusterProbe.offers("h2"));
             fixture.abandonAll(); // so there is no quorum to deregister with
             for (var word : new String[] {"leaving the cluster;", "second signal: stopping"}) {
                 stuck.interrupt();
-                eventually(word, () -> stuck.output().contains(word));
+                eventually("the host logs " + word, stuck::output, it -> it.contains(word));
             }
             stuck.interrupt();
             assertThat(stuck.exitWithin(20)).isEqualTo(1);

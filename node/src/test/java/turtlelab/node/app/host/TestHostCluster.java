@@ -1,7 +1,7 @@
 package turtlelab.node.app.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,7 +95,9 @@ final class TestHostCluster implements AutoCloseable {
     /** Waits until these are the voters and there are no learners. */
     void awaitVoters(String... names) throws Exception {
         var probe = probe();
-        eventually("members " + List.of(names), () -> probe.consistsOf(List.of(names)));
+        var voters = List.of(names);
+        eventually(
+                "the members are the voters " + voters, probe::members, it -> AutoClusterProbe.consistsOf(it, voters));
     }
 
     /** Stops a host gracefully, and forgets it. */

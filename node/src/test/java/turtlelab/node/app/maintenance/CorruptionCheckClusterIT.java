@@ -1,7 +1,6 @@
 package turtlelab.node.app.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -49,16 +48,16 @@ final class CorruptionCheckClusterIT {
         for (var node : nodes) {
             node.start(list, FREQUENT_CHECKS, SHORT_LOG);
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         for (int round = 0; round < ROUNDS; round++) {
             var away = nodes.get(round % nodes.size());
             var busy = nodes.get((round + 1) % nodes.size());
             away.close();
-            eventually(busy::healthy);
+            busy.awaitHealth();
             write(busy, round);
             away.start(list, FREQUENT_CHECKS, SHORT_LOG);
             write(busy, round);
-            eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+            nodes.forEach(TestNode::awaitHealth);
         }
         assertThat(nodes)
                 .allMatch(node -> node.node().replica().state().alarms().isEmpty());

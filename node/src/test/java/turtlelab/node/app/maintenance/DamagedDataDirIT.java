@@ -2,7 +2,6 @@ package turtlelab.node.app.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,7 +121,7 @@ class DamagedDataDirIT {
 
     private void assertServes(String value, String... flags) throws Exception {
         try (var running = node.start(node.entry(), flags)) {
-            eventually(running::healthy);
+            running.awaitHealth();
             assertThat(running.get("key")).contains(value);
         }
     }
@@ -137,7 +136,7 @@ class DamagedDataDirIT {
 
     private static void write(TestNode stopped, String value) throws Exception {
         try (var running = stopped.start(stopped.entry())) {
-            eventually(running::healthy);
+            running.awaitHealth();
             assertThat(running.put("key", value)).isTrue();
         }
     }

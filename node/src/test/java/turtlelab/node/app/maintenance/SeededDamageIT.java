@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static turtlelab.node.base.Eventually.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ class SeededDamageIT {
         for (int run = 0; run < 3; run++) {
             try (var node = new TestNode(folder, NETWORK, 1)) {
                 node.start(node.entry());
-                eventually(node::healthy);
+                node.awaitHealth();
                 for (int i = 0; i < KEYS; i++) {
                     var value = new byte[run == 0 ? 30_000 : 300];
                     random.nextBytes(value);
@@ -144,7 +143,7 @@ class SeededDamageIT {
                         .isEmpty();
                 return Optional.of(String.valueOf(refusal.getMessage()));
             }
-            eventually(node::healthy);
+            node.awaitHealth();
             assertThat(dataOf(node).equals(data)).as("has all its data").isTrue();
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package turtlelab.node.app.robustness;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.grpc.Metadata;
 import java.net.InetSocketAddress;
@@ -111,7 +111,10 @@ class IsolatedReadsIT {
             }
             start(nodes);
             fill(nodes.getFirst());
-            eventually(() -> successfulReads(nodes).size() == READS.size() * nodes.size());
+            eventually(
+                    "every read succeeds at every member",
+                    () -> successfulReads(nodes),
+                    it -> it.size() == READS.size() * nodes.size());
 
             for (var link : links) {
                 link.block();
@@ -134,7 +137,7 @@ class IsolatedReadsIT {
         for (var node : nodes) {
             node.start(cluster, "--election-timeout=1500", "--bcrypt-cost=4");
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
     }
 
     private void fill(TestNode node) throws Exception {

@@ -2,7 +2,7 @@ package turtlelab.node.app.robustness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -96,7 +96,10 @@ final class LeaderFailureIT {
         var other = cluster.nodes().get((old + 1) % 3);
         other.v3("/lease/grant", "{\"TTL\":" + TTL_SECONDS + ",\"ID\":7}");
         assertThat(other.v3("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}")).contains("revision");
-        eventually(() -> other.v3("/lease/timetolive", "{\"ID\":7}").contains("\"TTL\":\"1\""));
+        eventually(
+                "the lease has aged",
+                () -> other.v3("/lease/timetolive", "{\"ID\":7}"),
+                it -> it.contains("\"TTL\":\"1\""));
 
         long paused = System.nanoTime();
         cluster.process(old).pause();
@@ -106,7 +109,7 @@ final class LeaderFailureIT {
         // No other node leads before the pause, so from then on the lease has at least its full
         // TTL.
         assertIsThereUntil(paused + TTL.toNanos(), other);
-        eventually(() -> !other.v3("/kv/range", LEASED).contains("\"kvs\""));
+        eventually("the leased key is gone", () -> other.v3("/kv/range", LEASED), it -> !it.contains("\"kvs\""));
         assertThat(other.v3("/lease/timetolive", "{\"ID\":7}")).contains("\"TTL\":\"-1\"");
         assertThat(cluster.nodes().get(old).v3("/kv/range", LEASED)).doesNotContain("\"kvs\"");
     }
@@ -157,7 +160,7 @@ final class LeaderFailureIT {
     /** Retries until acknowledged, so a put with an unknown outcome may be applied twice. */
     private static void put(String key, String value) throws Exception {
         var json = "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value));
-        eventually(() -> {
+        eventually("a member acknowledges the put", () -> {
             for (var node : cluster.alive()) {
                 if (node.v3("/kv/put", json).contains("\"revision\"")) {
                     return true;
@@ -182,8 +185,9 @@ final class LeaderFailureIT {
             var listener = logs.get(i);
             var pair = pairs.get(i % KEYS);
             eventually(
-                    "that watch %d heard all %d versions of %s".formatted(i, pair.getVersion(), listener.key),
-                    () -> listener.revisions.size() >= pair.getVersion());
+                    "watch %d has received all %d versions of %s".formatted(i, pair.getVersion(), listener.key),
+                    listener.revisions::size,
+                    it -> it >= pair.getVersion());
             assertThat(List.copyOf(listener.revisions))
                     .as(listener.key)
                     .hasSize((int) pair.getVersion())

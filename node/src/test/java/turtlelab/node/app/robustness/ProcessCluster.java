@@ -1,6 +1,6 @@
 package turtlelab.node.app.robustness;
 
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.TestNetwork;
@@ -50,17 +50,17 @@ final class ProcessCluster implements AutoCloseable {
 
     /** The index of the leader in the list of nodes, once there is one. */
     int leader() {
-        var leader = new AtomicInteger();
-        eventually("somebody leads", () -> {
-            for (int i : processes.keySet()) {
-                leader.set(i);
-                if (leads(nodes.get(i))) {
-                    return true;
-                }
+        return eventually("a node leads", this::findLeader, OptionalInt::isPresent)
+                .orElseThrow();
+    }
+
+    private OptionalInt findLeader() throws Exception {
+        for (int i : processes.keySet()) {
+            if (leads(nodes.get(i))) {
+                return OptionalInt.of(i);
             }
-            return false;
-        });
-        return leader.get();
+        }
+        return OptionalInt.empty();
     }
 
     /** False also while the node is too busy to respond. */
@@ -96,7 +96,7 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     private void awaitHealth() {
-        eventually("all are healthy", () -> alive().stream().allMatch(TestNode::healthy));
+        alive().forEach(TestNode::awaitHealth);
     }
 
     @Override

@@ -2,7 +2,7 @@ package turtlelab.node.app.robustness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -56,27 +56,30 @@ final class SnapshotCatchUpIT {
         var follower = nodes.getLast();
         var heard = watch(follower);
         put(nodes, 10);
-        eventually(() -> heard.get("new").size() == 10);
+        eventually("the new watch has its events", () -> heard.get("new"), it -> it.size() == 10);
 
         proxy.block();
         // For a follower that still counts as active, the leader would keep its log.
         var id = follower.node().replica().self();
-        eventually(() -> !leader(nodes).status().progress().get(id).recentlyActive());
+        eventually(
+                "the leader counts the follower as inactive",
+                () -> leader(nodes).status().progress().get(id),
+                it -> !it.recentlyActive());
         put(nodes, PUTS);
         assertThat(heard.get("new")).hasSize(10);
         proxy.open();
 
         put(nodes, 5);
         var last = 1L + 10 + PUTS + 5;
-        eventually(() -> heard.get("new").size() >= last - 1);
-        eventually(() -> heard.get("old").size() >= last - 1);
-        eventually(() -> heard.get("later").size() >= last - 149);
+        eventually("the new watch has its events", () -> heard.get("new").size(), it -> it >= last - 1);
+        eventually("the old watch has its events", () -> heard.get("old").size(), it -> it >= last - 1);
+        eventually("the later watch has its events", () -> heard.get("later").size(), it -> it >= last - 149);
         assertThat(heard.get("new")).isEqualTo(fromTo(2, last));
         assertThat(heard.get("old")).isEqualTo(fromTo(2, last));
         assertThat(heard.get("later")).isEqualTo(fromTo(150, last));
         // The snapshot is counted after its events have become visible.
         var received = Pattern.compile(SNAPSHOTS_RECEIVED).asPredicate();
-        eventually(() -> received.test(follower.fetch("/metrics")));
+        eventually("the snapshot is counted", () -> follower.fetch("/metrics"), received);
     }
 
     @Test
@@ -85,20 +88,26 @@ final class SnapshotCatchUpIT {
         var nodes = start(proxy);
         var follower = nodes.getLast().node().replica();
         proxy.block();
-        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later. A follower that
-        // still counts as active is offered an early
-        // snapshot, and needs a second.
-        eventually(() -> !leader(nodes).status().progress().get(follower.self()).recentlyActive());
+        eventually("the follower has lost its leader", follower::status, it -> !it.hasLeader());
+        // A follower that still counts as active is offered an early snapshot, and needs a second.
+        eventually(
+                "the leader counts the follower as inactive",
+                () -> leader(nodes).status().progress().get(follower.self()),
+                it -> !it.recentlyActive());
         put(nodes, PUTS, 5_000);
         var last = nodes.getFirst().node().replica().status().commitIndex();
         var changes = new TreeSet<String>();
 
         proxy.open(250_000);
-        eventually(() -> follower.status().hasLeader());
-        eventually(() -> {
-            changes.add(follower.status().leader() + " in " + follower.status().term());
-            return follower.status().appliedIndex() >= last;
-        });
+        eventually("the follower knows the leader", follower::status, it -> it.hasLeader());
+        eventually(
+                "the follower has applied index " + last,
+                () -> {
+                    var status = follower.status();
+                    changes.add(status.leader() + " in " + status.term());
+                    return status.appliedIndex();
+                },
+                it -> it >= last);
         assertThat(nodes.getLast().fetch("/metrics")).containsPattern(SNAPSHOTS_RECEIVED);
         assertThat(proxy.bytesForwarded()).isBetween(PUTS * 5_000L, PUTS * 5_400L);
         assertThat(changes).as("leaders").hasSize(1);
@@ -123,7 +132,7 @@ final class SnapshotCatchUpIT {
         });
         var key = ByteSequence.from("k", UTF_8);
         running.add(client.getWatchClient().watch(key, options, listener));
-        eventually(() -> created.contains(true));
+        eventually("the watch is created", () -> created, it -> it.contains(true));
         return revisions;
     }
 
@@ -159,12 +168,11 @@ final class SnapshotCatchUpIT {
         for (var node : nodes) {
             node.start(list, "--snapshot-count=20");
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         var last = nodes.getLast().node().replica();
         if (last.status().role() == RaftRole.LEADER) {
             last.transferLeadership(nodes.getFirst().node().replica().self()).join();
-            eventually(() ->
-                    last.status().role() != RaftRole.LEADER && last.status().hasLeader());
+            eventually("another member leads", last::status, it -> it.role() != RaftRole.LEADER && it.hasLeader());
         }
         return nodes;
     }

@@ -3,10 +3,10 @@ package turtlelab.node.app.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 import static turtlelab.node.app.security.AuthTestClient.DENIED;
 import static turtlelab.node.app.security.AuthTestClient.INVALID;
 import static turtlelab.node.app.security.AuthTestClient.NO_USER;
-import static turtlelab.node.base.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -71,7 +71,10 @@ class AdvisoriesIT {
             assertThat(alice.post("auth/disable", "{}")).contains(DENIED);
             node.close();
             lab.start(node, "");
-            eventually(() -> nobody.get("/health?exclude=" + kind).contains("true"));
+            eventually(
+                    "the node is healthy apart from the alarm",
+                    () -> nobody.get("/health?exclude=" + kind),
+                    it -> it.contains("true"));
             logIn();
         }
         root.postOk("maintenance/alarm", "{'action':'DEACTIVATE','memberID':1,'alarm':'" + kind + "'}");

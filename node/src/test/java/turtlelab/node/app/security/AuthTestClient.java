@@ -2,7 +2,7 @@ package turtlelab.node.app.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -74,7 +74,7 @@ record AuthTestClient(String url, Tls tls, String token) {
     }
 
     void awaitHealth() {
-        eventually(() -> get("/health").contains("true"));
+        eventually("the node is healthy", () -> get("/health"), it -> it.contains("true"));
     }
 
     /** Sends through the gateway; returns the first line of the response. */

@@ -2,7 +2,7 @@ package turtlelab.node.app.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -179,7 +179,9 @@ class CertificateValidationIT {
         }
         run(command);
         var client = issue("IP:127.0.0.1");
-        eventually(() -> responds(node, 2379, client, "node") && responds(node, 2380, client, "node"));
+        eventually(
+                "both ports respond",
+                () -> responds(node, 2379, client, "node") && responds(node, 2380, client, "node"));
     }
 
     private static Process run(List<String> command) throws IOException {

@@ -1,7 +1,6 @@
 package turtlelab.node.app.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ class HashedPasswordIT {
         var hash = base64(new PasswordHasher(new SecureRandom(), 4).hash("secret"));
         try (var node = new TestNode(directory, TestNetwork.allocate(), 1)) {
             node.start(node.entry(), "--bcrypt-cost=4");
-            eventually(node::healthy);
+            node.awaitHealth();
             node.v3("/auth/user/add", json("root", "password", "old"));
             node.v3("/auth/user/changepw", json("root", "hashedPassword", hash));
             node.v3("/auth/user/add", json("ada", "hashedPassword", hash));

@@ -2,9 +2,9 @@ package turtlelab.node.app.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 import static turtlelab.node.app.security.AuthTestClient.DENIED;
 import static turtlelab.node.app.security.AuthTestClient.NO_USER;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,15 +57,13 @@ class SecuredClusterIT {
 
     /** Returns its member ID. */
     private String join(AuthTestClient root, TestNode node, String others) throws Exception {
-        var added = new AtomicReference<String>("");
-        eventually(() -> {
-            added.set(root.post(
-                    "cluster/member/add",
-                    "{'isLearner':true,'peerURLs':['%s']}".formatted(TlsClusterFixture.url(node, 2380))));
-            return String.valueOf(added.get()).contains("members");
-        });
+        var request = "{'isLearner':true,'peerURLs':['%s']}".formatted(TlsClusterFixture.url(node, 2380));
+        var added = eventually(
+                node.name() + " is added",
+                () -> root.post("cluster/member/add", request),
+                it -> it.contains("members"));
         lab.start(node, others + "," + node.entry(), "--initial-cluster-state=existing");
-        return Json.read(String.valueOf(added.get())).at("/member/ID").asText();
+        return Json.read(added).at("/member/ID").asText();
     }
 
     @Test
@@ -77,16 +74,22 @@ class SecuredClusterIT {
         var second = lab.node(2);
         var third = lab.node(3);
         var two = join(root, second, first.entry());
-        eventually(() ->
-                root.post("cluster/member/promote", "{'ID':'" + two + "'}").contains("members"));
+        eventually(
+                "the learner is promoted",
+                () -> root.post("cluster/member/promote", "{'ID':'" + two + "'}"),
+                it -> it.contains("members"));
         var three = join(root, third, first.entry() + "," + second.entry());
         var atFollower = root.as("root").at(second.clientUrl());
-        eventually(() -> atFollower
-                .post("cluster/member/promote", "{'ID':'" + three + "'}")
-                .contains("members"));
+        eventually(
+                "the learner is promoted",
+                () -> atFollower.post("cluster/member/promote", "{'ID':'" + three + "'}"),
+                it -> it.contains("members"));
         var alice = TlsClusterFixture.client(third, lab.authority.issue("alice"));
         var read = "{'key':<one>,'serializable':true}";
-        eventually(() -> alice.call(KVGrpc.getRangeMethod(), read).contains("header"));
+        eventually(
+                "alice can read at the third member",
+                () -> alice.call(KVGrpc.getRangeMethod(), read),
+                it -> it.contains("header"));
         third.close();
         root.postOk("auth/role/revoke", "{'role':'alice','key':<one>}");
         for (int i = 0; i < 100; i++) {
@@ -113,7 +116,7 @@ class SecuredClusterIT {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var alarm = threads.submit(() -> TlsClusterFixture.plain(first)
                     .call(MaintenanceGrpc.getAlarmMethod(), "{'action':'ACTIVATE','alarm':'NOSPACE'}"));
-            eventually(() -> hasBeenAskedForAnAlarm(first));
+            eventually("the alarm request has arrived", () -> hasBeenAskedForAnAlarm(first));
             lab.start(all.get(1), cluster);
             lab.start(all.get(2), cluster);
             assertThat(alarm.get()).contains(NO_USER);
@@ -128,7 +131,8 @@ class SecuredClusterIT {
         root.post("kv/put", "{'key':<brief>,'lease':8}");
         root.postOk("kv/put", "{'key':<later>}");
         var state = first.node().replica().state();
-        eventually(() -> state.leases().find(8) == null && state.kv().compactedRevision() > 2);
+        eventually("the lease has expired", () -> state.leases().find(8), it -> it == null);
+        eventually("the history is compacted", () -> state.kv().compactedRevision(), it -> it > 2);
     }
 
     @Test

@@ -1,8 +1,8 @@
 package turtlelab.node.app.security;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 import static turtlelab.node.app.security.TlsClusterFixture.url;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class SecuredJoinIT {
             flags.add(LOGIN);
             lab.start(second, "", flags.toArray(String[]::new));
 
-            eventually(() -> hasTwoVoters(root));
+            awaitTwoVoters(root);
         }
     }
 
@@ -53,15 +53,17 @@ class SecuredJoinIT {
                     .setUpAuth();
 
             try (var _ = host(lab, lab.node(2), "--seeds=" + url(lab.node(1), 2379))) {
-                eventually(() -> hasTwoVoters(root));
+                awaitTwoVoters(root);
             }
         }
     }
 
-    private static boolean hasTwoVoters(AuthTestClient root) throws IOException {
-        var members = Json.read(root.post("cluster/member/list", "{}")).path("members");
-        return members.findValues("name").size() == 2
-                && members.findValues("isLearner").isEmpty();
+    private static void awaitTwoVoters(AuthTestClient root) {
+        eventually(
+                "the cluster has two voters",
+                () -> Json.read(root.post("cluster/member/list", "{}")),
+                it -> it.findValues("name").size() == 2
+                        && it.findValues("isLearner").isEmpty());
     }
 
     private static List<String> clientCertificate(TlsClusterFixture lab) {

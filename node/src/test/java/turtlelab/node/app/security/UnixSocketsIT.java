@@ -3,7 +3,6 @@ package turtlelab.node.app.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -67,7 +66,7 @@ final class UnixSocketsIT {
                     "--key-file=" + root.key(),
                     "--trusted-ca-file=" + root.caFile(),
                     "--client-cert-auth");
-            eventually(node::healthy);
+            node.awaitHealth();
             for (var args : List.of("user add root:r", "user grant-role root root", "auth enable")) {
                 assertThat(etcdctl(root, args)).doesNotContain("Error");
             }
@@ -115,7 +114,7 @@ final class UnixSocketsIT {
         var flags = new ArrayList<>(List.of(more));
         flags.add("--listen-client-urls=unix://" + socketPath() + "," + node.clientUrl());
         node.start(node.entry(), flags.toArray(String[]::new));
-        eventually(node::healthy);
+        node.awaitHealth();
         return node;
     }
 

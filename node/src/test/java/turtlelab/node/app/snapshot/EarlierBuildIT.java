@@ -1,7 +1,6 @@
 package turtlelab.node.app.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ class EarlierBuildIT {
 
     private static void assertIntact(TestNode node) throws Exception {
         node.start(node.entry());
-        eventually(node::healthy);
+        node.awaitHealth();
         var all = "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"revision\":%d}";
         assertThat(node.v3("/kv/range", all.formatted(0)))
                 .contains("\"revision\":\"7\"", "\"count\":\"3\"", "Ymx1ZQ==", "eHh4".repeat(1666));

@@ -1,7 +1,7 @@
 package turtlelab.node.app.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.etcd.jetcd.Client;
 import java.net.URI;
@@ -61,7 +61,10 @@ final class RestoredClusterIT {
         var lost = nodes.removeLast();
         var id = lost.node().replica().self();
         lost.close();
-        eventually(() -> changed(nodes.getFirst().node().members().remove(id).join()));
+        eventually(
+                "the member is removed",
+                () -> nodes.getFirst().node().members().remove(id).join(),
+                RestoredClusterIT::changed);
         nodes.add(add(nodes.getFirst(), 4, nodes));
         assertEqual(nodes);
     }
@@ -75,7 +78,7 @@ final class RestoredClusterIT {
         }
         var last = nodes.getLast();
         last.start(list(nodes), "--force-new-cluster");
-        eventually(last::healthy);
+        last.awaitHealth();
         assertEqual(List.of(last, add(last, 4, List.of(last))));
     }
 
@@ -94,7 +97,7 @@ final class RestoredClusterIT {
         for (var node : nodes) {
             node.start(list(nodes));
         }
-        eventually(() -> nodes.stream().allMatch(TestNode::healthy));
+        nodes.forEach(TestNode::awaitHealth);
         put(nodes.getFirst(), "later");
         return nodes;
     }
@@ -103,7 +106,7 @@ final class RestoredClusterIT {
         var file = directory.resolve("snapshot.db");
         try (var source = new TestNode(directory, network, 9)) {
             source.start(source.entry());
-            eventually(source::healthy);
+            source.awaitHealth();
             put(source, "early");
             put(source, "early");
             source.v3("/lease/grant", "{\"ID\":7,\"TTL\":5000}");
@@ -137,9 +140,12 @@ final class RestoredClusterIT {
     private TestNode add(TestNode member, int number, List<TestNode> others) throws Exception {
         var added = running.add(new TestNode(directory, network, number));
         var urls = List.of(added.peerUrl());
-        eventually(() -> changed(member.node().members().add(urls, false).join()));
+        eventually(
+                "the member is added",
+                () -> member.node().members().add(urls, false).join(),
+                RestoredClusterIT::changed);
         added.start(list(others) + "," + added.entry(), "--initial-cluster-state=existing");
-        eventually(added::healthy);
+        added.awaitHealth();
         put(member, "last");
         return added;
     }
@@ -158,7 +164,10 @@ final class RestoredClusterIT {
         var first = nodes.getFirst();
         var applied = first.node().replica().status().appliedIndex();
         for (var node : nodes) {
-            eventually(() -> node.node().replica().status().appliedIndex() >= applied);
+            eventually(
+                    "the member has caught up",
+                    () -> node.node().replica().status().appliedIndex(),
+                    it -> it >= applied);
             assertThat(everything(node)).as(node.name()).isEqualTo(everything(first));
         }
         assertThat(everything(first)).contains("v2-early", "ZWFybHk=", "\"version\":\"2\"", "\"7\"");

@@ -2,7 +2,6 @@ package turtlelab.node.app.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +175,7 @@ class SnapshotRoundTripIT {
 
     private static TestNode started(TestNode node) throws Exception {
         node.start(node.entry(), CHEAP);
-        eventually(node::healthy);
+        node.awaitHealth();
         return node;
     }
 

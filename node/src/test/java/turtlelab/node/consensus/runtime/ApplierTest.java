@@ -1,6 +1,7 @@
 package turtlelab.node.consensus.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.RaftEntry;
@@ -132,13 +132,15 @@ final class ApplierTest {
     }
 
     /** Applies until it happens inline, which it must once the executor is idle. */
-    private void awaitInline() throws InterruptedException {
-        var deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(10));
-        do {
-            apply(1, true);
-            awaitDone();
-        } while (machine.appliers.getLast().equals(APPLY_THREAD) && !TimeSource.SYSTEM.isPast(deadline));
-        assertThat(machine.appliers.getLast()).isEqualTo(Thread.currentThread().getName());
+    private void awaitInline() {
+        eventually(
+                "an entry is applied inline",
+                () -> {
+                    apply(1, true);
+                    awaitDone();
+                    return machine.appliers.getLast();
+                },
+                Thread.currentThread().getName()::equals);
     }
 
     private void awaitDone() throws InterruptedException {

@@ -1,5 +1,7 @@
 package turtlelab.node.consensus.runtime;
 
+import static turtlelab.common.fixture.Eventually.eventually;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,8 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
@@ -130,19 +130,8 @@ final class LocalCluster implements AutoCloseable {
 
     /** A leader that a majority of running, reachable nodes agrees on. */
     MemberId awaitLeader() {
-        await(() -> leader() != null, "a leader");
-        return Objects.requireNonNull(leader());
-    }
-
-    /** Waits for the described condition, with a timeout. */
-    void await(BooleanSupplier condition, String what) {
-        long deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
-        while (!condition.getAsBoolean()) {
-            if (TimeSource.SYSTEM.isPast(deadline)) {
-                throw new AssertionError("no " + what + " within " + TIMEOUT);
-            }
-            LockSupport.parkNanos(2_000_000);
-        }
+        return Objects.requireNonNull(
+                eventually("the reachable nodes agree on a leader", this::leader, Objects::nonNull));
     }
 
     @Override

@@ -2,6 +2,7 @@ package turtlelab.node.consensus.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.RaftEntry;
@@ -119,12 +119,15 @@ final class LogWriterTest {
     }
 
     /** Writes until it happens inline, which it must once the executor is idle. */
-    private void awaitInline() throws Exception {
-        var deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(10));
-        do {
-            write(true);
-            awaitDone(1);
-        } while (log.writers.getLast().equals(WAL_THREAD) && !TimeSource.SYSTEM.isPast(deadline));
+    private void awaitInline() {
+        eventually(
+                "a write happens inline",
+                () -> {
+                    write(true);
+                    awaitDone(1);
+                    return log.writers.getLast();
+                },
+                Thread.currentThread().getName()::equals);
     }
 
     private void awaitDone(int reports) throws InterruptedException {

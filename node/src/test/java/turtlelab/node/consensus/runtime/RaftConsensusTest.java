@@ -1,6 +1,7 @@
 package turtlelab.node.consensus.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -90,11 +91,17 @@ final class RaftConsensusTest {
             for (int i = 0; i < 500; i++) {
                 propose(cluster, leader, "c" + i);
             }
-            cluster.await(() -> cluster.member(leader).machine().commands().size() == 500, "500 here");
+            eventually(
+                    "the leader has applied all commands",
+                    () -> cluster.member(leader).machine().commands(),
+                    it -> it.size() == 500);
             cluster.start(slow.orElseThrow());
             awaitCommands(cluster, 500);
             var log = cluster.member(slow.orElseThrow()).log();
-            cluster.await(() -> log.recovered().start().index() > 400, "log behind the snapshot");
+            eventually(
+                    "the log starts at the snapshot",
+                    () -> log.recovered().start().index(),
+                    it -> it > 400);
         }
     }
 
@@ -117,7 +124,10 @@ final class RaftConsensusTest {
             assertThat(cluster.node(first).status().membership().contains(FOURTH))
                     .isFalse();
             cluster.node(first).propose(change, Bytes.EMPTY, term, refusals::add);
-            cluster.await(() -> cluster.node(first).status().membership().contains(FOURTH), "change");
+            eventually(
+                    "the membership has changed",
+                    () -> cluster.node(first).status().membership(),
+                    it -> it.contains(FOURTH));
             assertThat(refusals).isEmpty();
         }
     }
@@ -132,7 +142,10 @@ final class RaftConsensusTest {
                     .propose(new MembershipChange.AddVoter(FOURTH, List.of("http://n4")), Bytes.EMPTY, 0, refusal -> {
                         throw new AssertionError(refusal);
                     });
-            cluster.await(() -> cluster.node(first).status().membership().isVoter(FOURTH), "change");
+            eventually(
+                    "the membership has changed",
+                    () -> cluster.node(first).status().membership(),
+                    it -> it.isVoter(FOURTH));
             cluster.join(FOURTH);
             cluster.awaitLeader();
             propose(cluster, cluster.awaitLeader(), "together");
@@ -144,10 +157,10 @@ final class RaftConsensusTest {
     void leadershipIsTransferredBeforeClosing() throws Exception {
         try (var cluster = new LocalCluster(3, 10_000)) {
             var leader = cluster.awaitLeader();
-            cluster.await(
-                    () -> cluster.node(leader).status().progress().values().stream()
-                            .allMatch(peer -> peer.recentlyActive()),
-                    "active followers");
+            eventually(
+                    "all followers are active",
+                    () -> cluster.node(leader).status().progress().values(),
+                    it -> it.stream().allMatch(peer -> peer.recentlyActive()));
             long term = cluster.node(leader).status().term();
             cluster.node(leader).transferAndClose(Duration.ofSeconds(5));
             assertThat(cluster.node(leader).status().role().name()).isNotEqualTo("LEADER");
@@ -176,7 +189,7 @@ final class RaftConsensusTest {
                             errands.incrementAndGet();
                         }))
                         .isTrue();
-                cluster.await(() -> errands.get() == wanted, "errand");
+                eventually("the task has run", errands::get, it -> it == wanted);
             }
             awaitCommands(cluster, 300);
             assertThat(met).hasValue(0);
@@ -217,12 +230,10 @@ final class RaftConsensusTest {
             assertThat(cluster.member(leader).fatal().awaitFailed()).isTrue();
             assertThat(cluster.member(leader).machine().commands()).containsExactly("before");
             var refusals = new ArrayList<RaftRefusal>();
-            cluster.await(
-                    () -> {
-                        cluster.node(leader).propose(Bytes.utf8("late"), refusals::add);
-                        return refusals.contains(RaftRefusal.STOPPED);
-                    },
-                    "refusal");
+            eventually("a proposal is refused as stopped", () -> {
+                cluster.node(leader).propose(Bytes.utf8("late"), refusals::add);
+                return refusals.contains(RaftRefusal.STOPPED);
+            });
         }
     }
 
@@ -232,10 +243,12 @@ final class RaftConsensusTest {
     }
 
     private static void awaitCommands(LocalCluster cluster, int count) {
-        cluster.await(
-                () -> cluster.ids().stream()
-                        .allMatch(id -> cluster.member(id).machine().commands().size() >= count),
-                count + " commands everywhere");
+        for (var id : cluster.ids()) {
+            eventually(
+                    id + " has applied " + count + " commands",
+                    () -> cluster.member(id).machine().commands().size(),
+                    it -> it >= count);
+        }
     }
 
     private static CompletableFuture<Long> readIndex(Consensus consensus) {

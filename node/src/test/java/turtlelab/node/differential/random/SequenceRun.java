@@ -1,10 +1,11 @@
 package turtlelab.node.differential.random;
 
+import static turtlelab.common.fixture.Eventually.eventually;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /** One run of a sequence against both servers, until their responses differ. Single use. */
@@ -16,8 +17,6 @@ final class SequenceRun implements AutoCloseable {
 
     /** How long to wait at the end for extra events from either server. */
     private static final Duration FINAL_WAIT = Duration.ofMillis(30);
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final Pattern START_REVISION = Pattern.compile("start_revision: (\\d+)");
     private static final String FILLER = "key: \"ab\" value: \"filler\"";
@@ -113,7 +112,7 @@ final class SequenceRun implements AutoCloseable {
         // etcd syncs watchers ten times a second; a compaction before that would cancel the watch.
         return reachStartRevision(body)
                 && watchEventsMatch()
-                && (!body.contains("start_revision") || eventually(etcd::hasCaughtUp));
+                && (!body.contains("start_revision") || happens("etcd has synced its watchers", etcd::hasCaughtUp));
     }
 
     /** Like etcd 3.5, turtled reports no progress before that, and the comparison needs it. */
@@ -147,7 +146,9 @@ final class SequenceRun implements AutoCloseable {
         for (int i = 0; i < etcdsWatches.size(); i++) {
             var etcds = etcdsWatches.get(i);
             var turtleds = turtledsWatches.get(i);
-            if (!eventually(() -> etcds.received().equals(turtleds.received()))) {
+            if (!happens(
+                    "both v2 watches have the same events",
+                    () -> etcds.received().equals(turtleds.received()))) {
                 lines.add("# what v2 watch number " + (i + 1) + " has heard");
                 return match(etcds.received(), turtleds.received());
             }
@@ -162,15 +163,16 @@ final class SequenceRun implements AutoCloseable {
         return etcds.equals(turtleds);
     }
 
-    private static boolean eventually(Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.call()) {
-            if (System.nanoTime() > deadline) {
-                return false;
+    /** A timeout is a difference between the servers, which the caller reports and shrinks. */
+    private static boolean happens(String what, Callable<Boolean> condition) {
+        try {
+            return eventually(what, TIMEOUT, condition, Boolean::booleanValue);
+        } catch (AssertionError timeout) {
+            if (timeout.getCause() != null) {
+                throw timeout;
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            return false;
         }
-        return true;
     }
 
     @Override

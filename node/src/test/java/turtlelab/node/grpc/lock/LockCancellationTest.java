@@ -1,7 +1,7 @@
 package turtlelab.node.grpc.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
@@ -77,25 +77,24 @@ class LockCancellationTest {
     @Test
     void aCancelledLockLeavesTheQueue() {
         ask(locks.lock(), lock(1));
-        eventually(() -> keys("l/") == 1);
+        eventually("the lock's queue has length 1", () -> keys("l/"), it -> it == 1);
         var second = ask(locks.lock(), lock(2));
-        eventually(() -> keys("l/") == 2);
+        eventually("the lock's queue has length 2", () -> keys("l/"), it -> it == 2);
         second.closed();
-        eventually("his key is gone", () -> keys("l/") == 1);
+        eventually("the key of the canceled call is gone", () -> keys("l/"), it -> it == 1);
     }
 
     /** The key has an implicit lease, which is kept alive through the Raft leader. */
     @Test
     void aCancelledCampaignWithoutALeaseLeavesNothingBehind() {
         ask(elections.campaign(), candidate("one"));
-        eventually(() -> keys("e/") == 1);
+        eventually("the election's queue has length 1", () -> keys("e/"), it -> it == 1);
         var second = ask(elections.campaign(), candidate("two"));
-        eventually(() -> keys("e/") == 2);
+        eventually("the election's queue has length 2", () -> keys("e/"), it -> it == 2);
         int leases = replica.state().leases().grantedFrom(0).size();
         second.closed();
-        eventually(
-                "his key and his lease are gone",
-                () -> keys("e/") == 1 && replica.state().leases().grantedFrom(0).size() == leases - 1);
+        eventually("the key of the canceled campaign is gone", () -> keys("e/"), it -> it == 1);
+        eventually("its lease is gone", () -> replica.state().leases().grantedFrom(0), it -> it.size() == leases - 1);
     }
 
     @Test
@@ -109,7 +108,7 @@ class LockCancellationTest {
         put("e/2");
         client.ready.set(true);
         call.ready();
-        eventually(() -> client.last.startsWith("e/2"));
+        eventually("the observer has the latest leader", () -> client.last, it -> it.startsWith("e/2"));
         call.closed();
     }
 

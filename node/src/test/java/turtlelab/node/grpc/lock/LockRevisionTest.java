@@ -1,7 +1,7 @@
 package turtlelab.node.grpc.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.base.Eventually.eventually;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
@@ -86,7 +86,7 @@ class LockRevisionTest {
     void aContendedLockReturnsARevisionAtWhichItWasFree() throws Exception {
         revision(lock(1));
         var waiting = lock(2);
-        eventually(() -> replica.state().kv().revision() == 5);
+        eventually("the member has revision 5", () -> replica.state().kv().revision(), it -> it == 5);
         assertThat(unlock()).isEqualTo(6);
         assertThat(revision(waiting)).isBetween(6L, 7L);
     }

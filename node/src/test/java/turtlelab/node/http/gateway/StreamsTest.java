@@ -2,6 +2,7 @@ package turtlelab.node.http.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -20,13 +21,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +38,7 @@ import turtlelab.node.grpc.stream.RequireLeaderFilter;
 /** Tests the contract of both stream transports: gRPC and chunked JSON. */
 class StreamsTest {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
+    private static final int STALLED_POLLS = 18;
 
     private EchoPort port;
 
@@ -63,7 +63,7 @@ class StreamsTest {
         }
         requests.onCompleted();
         assertThat(observer.next()).isEqualTo("end");
-        await(() -> port.echo.open.get() == 0);
+        eventually("the call has ended", port.echo.open::get, it -> it == 0);
         channel.shutdownNow();
     }
 
@@ -78,7 +78,7 @@ class StreamsTest {
             requests.onNext(id(Long.parseLong(end.split(" ", 2)[0])));
             assertThat(observer.next()).isEqualTo(end.split(" ", 2)[1]);
         }
-        await(() -> port.echo.open.get() == 0);
+        eventually("the call has ended", port.echo.open::get, it -> it == 0);
         channel.shutdownNow();
     }
 
@@ -181,7 +181,7 @@ class StreamsTest {
             chunk(socket, "");
             assertThat(lineWith("0", lines)).isEqualTo("0");
         }
-        await(() -> port.echo.open.get() == 0);
+        eventually("the call has ended", port.echo.open::get, it -> it == 0);
     }
 
     @Test
@@ -199,9 +199,9 @@ class StreamsTest {
         try (var socket = port.connect()) {
             begin(socket);
             chunk(socket, "{\"ID\":1}");
-            await(() -> port.echo.requests.get() == 1);
+            eventually("the request has arrived", port.echo.requests::get, it -> it == 1);
         }
-        await(() -> port.echo.open.get() == 0);
+        eventually("the call has ended", port.echo.open::get, it -> it == 0);
     }
 
     @Test
@@ -210,12 +210,12 @@ class StreamsTest {
             begin(socket);
             chunk(socket, "{\"ID\":100000000}");
             chunk(socket, "{\"ID\":2}");
-            await(() -> port.echo.sent.get() > 1000);
+            eventually("the responses flow", port.echo.sent::get, it -> it > 1000);
             var stuck = awaitStall();
             assertThat(stuck).isLessThan(1_000_000); // Little more than the socket buffers.
             assertThat(port.echo.requests.get()).isEqualTo(1);
         }
-        await(() -> port.echo.open.get() == 0);
+        eventually("the call has ended", port.echo.open::get, it -> it == 0);
     }
 
     @Test
@@ -228,21 +228,20 @@ class StreamsTest {
         try (var http = HttpClient.newHttpClient()) {
             var socket = http.newWebSocketBuilder().buildAsync(url, reader).join();
             socket.sendText("{\"ID\":100000000}", true).join();
-            await(() -> port.echo.sent.get() > 1000);
+            eventually("the responses flow", port.echo.sent::get, it -> it > 1000);
             assertThat(awaitStall()).isLessThan(1_000_000);
             socket.abort();
         }
-        await(() -> port.echo.open.get() == 0);
+        eventually("the call has ended", port.echo.open::get, it -> it == 0);
     }
 
+    /** Returns the number of responses sent, once it has been the same in many successive polls. */
     private long awaitStall() {
-        var same = new AtomicInteger();
-        var before = new AtomicLong(-1);
-        await(() -> {
-            var now = port.echo.sent.get();
-            return now == before.getAndSet(now) ? same.incrementAndGet() == 10 : same.getAndSet(0) < 0;
+        var counts = new ArrayList<Long>();
+        return eventually("the server stops sending", port.echo.sent::get, count -> {
+            counts.add(count);
+            return Collections.frequency(counts, count) > STALLED_POLLS;
         });
-        return before.get();
     }
 
     private HttpResponse<String> post(String body) throws Exception {
@@ -278,14 +277,6 @@ class StreamsTest {
             line = lines.readLine();
         }
         return String.valueOf(line);
-    }
-
-    private static void await(BooleanSupplier condition) {
-        var deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
     }
 
     private ManagedChannel channel() {

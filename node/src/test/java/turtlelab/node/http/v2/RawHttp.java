@@ -1,5 +1,7 @@
 package turtlelab.node.http.v2;
 
+import static turtlelab.common.fixture.Eventually.eventually;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import turtlelab.common.base.TestTimeouts;
 
 /**
@@ -86,24 +87,9 @@ public record RawHttp(InetSocketAddress server) {
         return joined.toByteArray();
     }
 
-    /** Whether a server has started: its own start takes three indexes of the v2 store. */
-    boolean isFreshlyStarted() throws IOException {
+    /** Waits until a new server has started: its own start takes three indexes of the v2 store. */
+    public void awaitFreshStart() {
         var read = new Request("GET", "/v2/keys/", List.of(), "");
-        return "3".equals(send(read).headers.get("x-etcd-index"));
-    }
-
-    /**
-     * Waits for that.
-     *
-     * @throws IOException when it takes too long
-     */
-    public void awaitFreshStart() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
-        while (!isFreshlyStarted()) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException(server + " did not start in time");
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+        eventually(server + " has started", () -> send(read), it -> "3".equals(it.headers.get("x-etcd-index")));
     }
 }

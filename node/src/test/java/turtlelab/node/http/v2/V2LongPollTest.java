@@ -1,13 +1,12 @@
 package turtlelab.node.http.v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,9 +168,9 @@ class V2LongPollTest {
     void aDisconnectedWatcherIsRemoved() throws Exception {
         try (var client = wait("/a", "")) {
             client.head();
-            await(() -> watchers() == 1);
+            eventually("the watcher is registered", this::watchers, it -> it == 1);
         }
-        await(() -> watchers() == 0);
+        eventually("no watcher is left", this::watchers, it -> it == 0);
     }
 
     @Test
@@ -179,13 +178,13 @@ class V2LongPollTest {
         try (var client = wait("/a", "&stream=true")) {
             client.head();
             var value = "v".repeat(16_000);
-            await(() -> watchers() == 1);
+            eventually("the watcher is registered", this::watchers, it -> it == 1);
             for (int i = 0; i < 2_000; i++) {
                 put("/a", i < 600 ? value : "v"); // once the sockets are full, any event will do
             }
             var received = client.rest();
             assertThat(received).contains("\"modifiedIndex\":4,").doesNotContain(":2003,");
-            await(() -> watchers() == 0);
+            eventually("no watcher is left", this::watchers, it -> it == 0);
         }
     }
 
@@ -197,19 +196,19 @@ class V2LongPollTest {
             for (int i = 0; i < MANY_WATCHERS; i++) {
                 crowd.add(wait("/crowd/" + i, ""));
             }
-            await(() -> watchers() == MANY_WATCHERS);
+            eventually("all watchers are registered", this::watchers, it -> it == MANY_WATCHERS);
             assertThat(Thread.activeCount() - threads).isLessThan(50);
             put("/crowd/4321", "you");
             var told = crowd.get(4321);
             told.head();
             assertThat(told.chunk()).contains("\"value\":\"you\"");
-            await(() -> watchers() == MANY_WATCHERS - 1);
+            eventually("the notified watcher is removed", this::watchers, it -> it == MANY_WATCHERS - 1);
         } finally {
             for (var client : crowd) {
                 client.close();
             }
         }
-        await(() -> watchers() == 0);
+        eventually("no watcher is left", this::watchers, it -> it == 0);
     }
 
     private int watchers() {
@@ -219,14 +218,6 @@ class V2LongPollTest {
                     stats.replaceAll(".*\"watchers\":(\\d+).*", "$1").strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited in vain").isLessThan(deadline);
-            TimeUnit.MILLISECONDS.sleep(20);
         }
     }
 
