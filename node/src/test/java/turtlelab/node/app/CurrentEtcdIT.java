@@ -6,7 +6,6 @@ import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.MetricSample;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
@@ -52,7 +52,7 @@ class CurrentEtcdIT {
     }
 
     private static int status(String url) throws IOException {
-        return SimpleHttp.send(SimpleHttp.Request.get(url), Duration.ofSeconds(30))
+        return SimpleHttp.send(SimpleHttp.Request.get(url), TestTimeouts.ofSeconds(30))
                 .status();
     }
 

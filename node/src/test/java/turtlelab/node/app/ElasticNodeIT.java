@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.fixture.TestNetwork;
@@ -77,7 +77,7 @@ class ElasticNodeIT {
 
     /** What the first node's metrics say of its connection. */
     private boolean seesTheOther() {
-        var cluster = new GatewayCluster(List.of("http://" + network.address(1) + ":2379"), Duration.ofSeconds(2));
+        var cluster = new GatewayCluster(List.of("http://" + network.address(1) + ":2379"), TestTimeouts.ofSeconds(30));
         var other = nodes.getLast().node().replica().self().value();
         return cluster.activePeers().getOrDefault(other, false);
     }

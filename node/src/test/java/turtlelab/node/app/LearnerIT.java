@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.fixture.TestNetwork;
@@ -114,7 +114,7 @@ final class LearnerIT {
 
             assertThat(joiner.v3("/cluster/member/list", "{}")).contains("\"code\":14");
             var peer = HttpUrl.parse(joiner.peerUrl());
-            assertThat(new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30)).fetchFirst(List.of(peer)))
+            assertThat(new PeerHttpClient(PortTls.NONE, TestTimeouts.ofSeconds(30)).fetchFirst(List.of(peer)))
                     .isEmpty();
         }
     }

@@ -3,13 +3,16 @@ package turtlelab.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Json;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.base.Closer;
@@ -22,6 +25,7 @@ final class LeaseClusterIT {
     private Path directory;
 
     private final TestNetwork network = TestNetwork.allocate();
+    private final SkippingTime time = new SkippingTime();
     private final Closer running = new Closer();
 
     @AfterEach
@@ -33,15 +37,16 @@ final class LeaseClusterIT {
     void anExpiredLeaseTakesItsKeysInOneRevisionOnEveryMember() throws Exception {
         var nodes = start(3);
         var follower = nodes.stream().filter(node -> !leads(node)).findFirst().orElseThrow();
-        assertThat(follower.v3("/lease/grant", "{\"TTL\":1,\"ID\":7}")).contains("\"TTL\":\"1\"");
+        assertThat(follower.v3("/lease/grant", "{\"TTL\":60,\"ID\":7}")).contains("\"TTL\":\"60\"");
         for (var key : List.of("YQ==", "Yg==", "Yw==")) {
             follower.v3("/kv/put", "{\"key\":\"" + key + "\",\"lease\":7}");
         }
         for (var node : nodes) {
             eventually(node.name() + " has all three keys", () -> revision(node), it -> it == 4);
         }
-        assertThat(follower.v3("/lease/keepalive", "{\"ID\":7}")).contains("\"TTL\":\"1\"");
+        assertThat(follower.v3("/lease/keepalive", "{\"ID\":7}")).contains("\"TTL\":\"60\"");
 
+        time.skip(Duration.ofSeconds(60));
         for (var node : nodes) {
             eventually(
                     node.name() + " has no lease",
@@ -69,14 +74,21 @@ final class LeaseClusterIT {
         var nodes = start(3);
         var old = nodes.stream().filter(LeaseClusterIT::leads).findFirst().orElseThrow();
         var heir = nodes.stream().filter(node -> node != old).findFirst().orElseThrow();
-        heir.v3("/lease/grant", "{\"TTL\":20,\"ID\":7}");
-        eventually("the lease has aged", () -> timeToLive(heir, 7), it -> it.matches(".*\"TTL\":\"1[0-8]\".*"));
+        heir.v3("/lease/grant", "{\"TTL\":60,\"ID\":7}");
+        // The leader has started the countdown once it has answered for the lease.
+        assertThat(timeToLive(heir).path("TTL").asLong()).isPositive();
+        time.skip(Duration.ofSeconds(20));
+        eventually(
+                "the lease has aged",
+                () -> timeToLive(heir),
+                it -> it.required("TTL").asLong() < 40);
+        long beforeTransfer = time.nanos();
 
         var id = Long.toUnsignedString(replica(heir).self().value());
         old.v3("/maintenance/transfer-leadership", "{\"targetID\":\"" + id + "\"}");
 
         eventually("the transferee leads", () -> leads(heir));
-        assertThat(timeToLive(old, 7)).contains("\"TTL\":\"19\"", "\"grantedTTL\":\"20\"");
+        assertFullTtlSince(beforeTransfer, 60, timeToLive(old));
     }
 
     @Test
@@ -87,10 +99,12 @@ final class LeaseClusterIT {
         node.v3("/kv/put", "{\"key\":\"Yg==\",\"lease\":7}");
         node.v3("/kv/put", "{\"key\":\"Yg==\"}");
         node.close();
+        long beforeRestart = time.nanos();
         node.start(node.entry());
         node.awaitHealth();
-        assertThat(node.v3("/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
-                .contains("\"TTL\":\"599\"", "\"keys\":[\"YQ==\"]");
+        var lease = timeToLive(node);
+        assertFullTtlSince(beforeRestart, 600, lease);
+        assertThat(lease.path("keys")).map(JsonNode::asText).containsExactly("YQ==");
         node.v3("/lease/revoke", "{\"ID\":7}");
         assertThat(node.v3("/kv/range", "{\"key\":\"YQ==\",\"range_end\":\"eg==\"}"))
                 .contains("\"key\":\"Yg==\"", "\"count\":\"1\"");
@@ -121,12 +135,15 @@ final class LeaseClusterIT {
         assertThat(late.v3("/kv/range", "{\"key\":\"YQ==\"}")).doesNotContain("\"kvs\"");
     }
 
-    private static String timeToLive(TestNode node, long lease) {
-        try {
-            return node.v3("/lease/timetolive", "{\"ID\":" + lease + "}");
-        } catch (Exception e) {
-            return e.toString();
-        }
+    /** Asserts that the countdown of the lease began after this reading of the clock. */
+    private void assertFullTtlSince(long nanos, long ttl, JsonNode lease) {
+        long elapsed = Duration.ofNanos(time.nanos() - nanos).toSeconds();
+        assertThat(lease.path("grantedTTL").asLong()).as("%s", lease).isEqualTo(ttl);
+        assertThat(lease.path("TTL").asLong()).isBetween(ttl - 1 - elapsed, ttl - 1);
+    }
+
+    private static JsonNode timeToLive(TestNode node) throws Exception {
+        return Json.read(node.v3("/lease/timetolive", "{\"ID\":7,\"keys\":true}"));
     }
 
     private static String hash(TestNode node) {
@@ -162,7 +179,7 @@ final class LeaseClusterIT {
     }
 
     private TestNode node(int number) {
-        return running.add(new TestNode(directory, network, number));
+        return running.add(new TestNode(directory, network, number).withTime(time));
     }
 
     private static String list(List<TestNode> nodes) {

@@ -42,7 +42,7 @@ final class QuotaIT {
             var self = Long.toUnsignedString(node.node().replica().self().value());
             assertThat(node.v3("/maintenance/alarm", off.formatted(self))).contains("NOSPACE");
             assertThat(put(node)).doesNotContain("error");
-            assertThat(node.healthy()).isTrue();
+            node.awaitHealth();
         }
     }
 

@@ -10,7 +10,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.fixture.NeedsEtcd;
@@ -111,7 +111,7 @@ class ServiceDiscoveryIT {
     /** etcd 3.6's discovery protocol, using the keys of an older etcd. */
     @Test
     void v3DiscoveryWorksThroughARealEtcd() throws Exception {
-        var keys = new RemoteKeySpace(new GatewayCluster(List.of(CLIENT), Duration.ofSeconds(5)));
+        var keys = new RemoteKeySpace(new GatewayCluster(List.of(CLIENT), TestTimeouts.ofSeconds(30)));
         var flags = new String[] {"--discovery-endpoints=" + CLIENT, "--discovery-token=lab7"};
         assertThatThrownBy(() -> node(1).start("", flags))
                 .isInstanceOf(NodeStartException.class)

@@ -29,6 +29,7 @@ public final class TestNode implements AutoCloseable {
     private final String host;
     private final Path directory;
     private String advertised;
+    private TimeSource time = TimeSource.SYSTEM;
     private @Nullable Node node;
 
     /**
@@ -54,6 +55,12 @@ public final class TestNode implements AutoCloseable {
         return this;
     }
 
+    /** The node uses this clock from its next start on. */
+    TestNode withTime(TimeSource source) {
+        time = source;
+        return this;
+    }
+
     public String name() {
         return name;
     }
@@ -75,7 +82,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     public TestNode start(String initialCluster, String... more) throws Exception {
-        node = Node.start(config(initialCluster, more), TimeSource.SYSTEM);
+        node = Node.start(config(initialCluster, more), time);
         return this;
     }
 
@@ -102,8 +109,8 @@ public final class TestNode implements AutoCloseable {
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--initial-cluster=" + initialCluster,
-                "--heartbeat-interval=50",
-                "--election-timeout=400");
+                "--heartbeat-interval=" + TestTimeouts.millis(50),
+                "--election-timeout=" + TestTimeouts.millis(400));
     }
 
     public boolean isRunning() {

@@ -76,7 +76,7 @@ final class V2DifferentialIT {
         try (var node = turtle.start("default=http://localhost:2380", flags)) {
             var http = new RawHttp(new InetSocketAddress(turtle.host(), 2379));
             http.awaitFreshStart();
-            assertThat(node.healthy()).isTrue();
+            node.awaitHealth();
             return script.play(http);
         }
     }

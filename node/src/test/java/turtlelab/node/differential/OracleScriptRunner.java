@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import turtlelab.common.base.TestTimeouts;
 
 /**
  * A runner that sends a script's lines to one server. The first word selects the protocol:
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
  * </pre>
  */
 final class OracleScriptRunner implements OracleScript.Responder, AutoCloseable {
-    private static final long RECEIVE_MILLIS = 20_000;
+    private static final long RECEIVE_MILLIS = TestTimeouts.millis(20_000);
 
     private final ScriptGrpcClient grpc;
     private final ScriptHttpClient http;

@@ -56,8 +56,8 @@ class LeaseGatewayTest {
         post("/lease/grant", "{\"TTL\":60,\"ID\":7}");
         post("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}");
         assertThat(post("/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
-                .matches(".*\"TTL\":\"5[89]\",\"grantedTTL\":\"60\",\"keys\":\\[\"YQ==\"]}");
-        assertThat(post("/lease/timetolive", "{\"ID\":7}")).matches(".*\"TTL\":\"5[89]\",\"grantedTTL\":\"60\"}");
+                .matches(".*\"TTL\":\"60\",\"grantedTTL\":\"60\",\"keys\":\\[\"YQ==\"]}");
+        assertThat(post("/lease/timetolive", "{\"ID\":7}")).matches(".*\"TTL\":\"60\",\"grantedTTL\":\"60\"}");
         assertThat(post("/lease/timetolive", "{\"ID\":99,\"keys\":true}"))
                 .isEqualTo("200 {" + header(2) + ",\"ID\":\"99\",\"TTL\":\"-1\"}");
     }

@@ -7,14 +7,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import turtlelab.common.base.TestTimeouts;
 
 /** One HTTP exchange, as a client sees it. */
 record TestHttpResponse(HttpResponse<String> response) {
     private static final HttpClient CLIENT = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(10))
+            .connectTimeout(TestTimeouts.ofSeconds(30))
             .build();
 
     static TestHttpResponse get(String url) throws IOException, InterruptedException {

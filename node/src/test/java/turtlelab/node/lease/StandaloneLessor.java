@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
+import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
@@ -15,10 +15,10 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 public final class StandaloneLessor {
     private StandaloneLessor() {}
 
-    /** Creates an unstarted lessor that leads in the replica's current term. */
+    /** Creates an unstarted lessor that leads in the replica's current term. Its clock stands still. */
     public static Lessor of(Replica replica) {
         var options =
-                new Lessor.Options(TimeSource.SYSTEM, new Random(1), Duration.ofSeconds(1), Duration.ofSeconds(7));
+                new Lessor.Options(new ManualNodeTime(), new Random(1), Duration.ofSeconds(1), Duration.ofSeconds(7));
         var lessor = new Lessor(replica, new NoForwarder(), options);
         var term = replica.status().term();
         lessor.roleChanged(new RoleChange(RaftRole.LEADER, term, replica.self()));

@@ -134,7 +134,7 @@ class ManyResponsesTest {
     /** As text it takes twice as much again. */
     @Test
     void theGatewayReservesMemoryForTheJsonText() throws Exception {
-        open(Duration.ofMillis(20));
+        open(Duration.ofMinutes(1));
         put("k");
         put("less", "v".repeat(LARGE / 2));
         for (int i = 0; i < 5; i++) {

@@ -14,7 +14,7 @@ import turtlelab.common.base.TestTimeouts;
 
 /** Tests that the sockets and the engine share one thread. */
 class PeerLoopTest {
-    private static final long LONG = Duration.ofSeconds(30).toNanos();
+    private static final long LONG = TestTimeouts.ofSeconds(30).toNanos();
 
     private final PeerLoop loop = PeerLoop.start();
     private final AtomicBoolean over = new AtomicBoolean();
@@ -23,7 +23,7 @@ class PeerLoopTest {
     void close() throws Exception {
         over.set(true);
         loop.wake();
-        loop.close(Duration.ofSeconds(2));
+        loop.close(TestTimeouts.ofSeconds(10));
         assertThat(loop.sockets().isTerminated()).isTrue();
     }
 

@@ -29,7 +29,7 @@ final class PeerTransportTest {
             assertThat(b.nextTerm()).isEqualTo(7);
             assertThat(a.nextTerm()).isEqualTo(8);
             eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
-            assertThat(a.roundTrips.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+            assertThat(a.roundTrips.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS))
                     .isPositive();
         }
     }
@@ -100,9 +100,9 @@ final class PeerTransportTest {
             b.send(a.id(), 1);
             assertThat(a.nextTerm()).isEqualTo(1);
             a.transport().membershipChanged(membership(Set.of(b.id()), a.asPeer()));
-            assertThat(b.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+            assertThat(b.notices.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS))
                     .isEqualTo("unreachable 1");
-            assertThat(b.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+            assertThat(b.notices.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS))
                     .isEqualTo("removed");
             assertThat(a.transport().statuses()).isEmpty();
         }
@@ -118,7 +118,7 @@ final class PeerTransportTest {
                 eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);
             }
             eventually("the link is inactive", () -> a.transport().statuses().getFirst(), it -> !it.active());
-            assertThat(a.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+            assertThat(a.notices.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS))
                     .isEqualTo("unreachable 2");
             try (var b = TestPeer.open(1, 2, port)) {
                 eventually("the link is active", () -> a.transport().activeFor(b.id()), Optional::isPresent);

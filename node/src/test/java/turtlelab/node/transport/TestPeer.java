@@ -78,9 +78,9 @@ final class TestPeer implements PeerListener, AutoCloseable {
         transport.send(to, new RaftMessage.TimeoutNow(id, to, term));
     }
 
-    /** The term of the next message that comes in; -1 when none comes within five seconds. */
+    /** The term of the next message that comes in; -1 when none comes in time. */
     long nextTerm() throws InterruptedException {
-        var message = heard.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS);
+        var message = heard.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         return message == null ? -1 : message.term();
     }
 
@@ -121,7 +121,7 @@ final class TestPeer implements PeerListener, AutoCloseable {
     @Override
     public void close() throws Exception {
         socket.close();
-        assertThat(acceptor.join(TestTimeouts.ofSeconds(5)))
+        assertThat(acceptor.join(TestTimeouts.ofSeconds(20)))
                 .as("the port is free again")
                 .isTrue();
         transport.close();

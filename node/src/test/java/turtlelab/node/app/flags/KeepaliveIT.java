@@ -98,7 +98,7 @@ class KeepaliveIT {
                         directory,
                         "--grpc-keepalive-min-time=1ns",
                         "--grpc-keepalive-interval=50ms",
-                        "--grpc-keepalive-timeout=500ms");
+                        "--grpc-keepalive-timeout=" + TestTimeouts.seconds(3) + "s");
                 var client = new Client(node.address())) {
             for (int i = 0; i < 10; i++) {
                 client.send(PING, 0, new byte[8]);

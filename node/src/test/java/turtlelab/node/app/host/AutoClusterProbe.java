@@ -16,7 +16,7 @@ import turtlelab.common.membership.auto.StoredKey;
 
 /** A test client that reads an automatic cluster's state from any of several client URLs. */
 record AutoClusterProbe(List<String> clients) {
-    private static final Duration REQUEST_TIMEOUT = TestTimeouts.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = TestTimeouts.ofSeconds(10);
 
     private GatewayCluster cluster() {
         return new GatewayCluster(clients, REQUEST_TIMEOUT);

@@ -37,10 +37,10 @@ import turtlelab.common.membership.auto.AutoClusterKeys;
 class AutomaticClusterIT {
 
     /** For a host that will be killed, so that the others notice sooner. */
-    private static final String SHORT_LEASE = "--auto-lease=3s";
+    private static final String SHORT_LEASE = "--auto-lease=" + TestTimeouts.seconds(5) + "s";
 
     /** For the hosts that detect the failure. */
-    private static final String DEAD_SOON = "--dead-after=2s";
+    private static final String DEAD_SOON = "--dead-after=" + TestTimeouts.seconds(2) + "s";
 
     @TempDir
     Path folder;

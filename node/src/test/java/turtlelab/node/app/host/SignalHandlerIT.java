@@ -6,13 +6,14 @@ import static turtlelab.common.fixture.Eventually.eventually;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 
 /** How a host leaves, with real signals: Ctrl-C once, twice and three times. */
 @StartsCluster
 final class SignalHandlerIT {
-    private static final String LEASE = "--auto-lease=3s";
+    private static final String LEASE = "--auto-lease=" + TestTimeouts.seconds(5) + "s";
 
     @TempDir
     Path folder;

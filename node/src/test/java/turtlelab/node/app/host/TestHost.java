@@ -38,11 +38,11 @@ final class TestHost implements AutoCloseable {
                 "--data-dir=" + folder.resolve("h" + number),
                 "--client-urls=" + address + ":2379",
                 "--server-urls=" + address + ":2380",
-                "--heartbeat-interval=50",
-                "--election-timeout=400",
-                "--auto-lease=6s",
+                "--heartbeat-interval=" + TestTimeouts.millis(50),
+                "--election-timeout=" + TestTimeouts.millis(400),
+                "--auto-lease=" + TestTimeouts.seconds(6) + "s",
                 "--auto-settle=200ms",
-                "--auto-start=30s");
+                "--auto-start=" + TestTimeouts.seconds(30) + "s");
     }
 
     /** Starts a host, with a wrapper around its launcher. */

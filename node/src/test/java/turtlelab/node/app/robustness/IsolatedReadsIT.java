@@ -30,6 +30,9 @@ class IsolatedReadsIT {
     /** Longer than a leader trusts the last confirmation of its quorum, for leases. */
     private static final int CONFIRMATION_MILLIS = 300;
 
+    /** The election timeout, within the limit of its flag. */
+    private static final int ELECTION_MILLIS = Math.min(TestTimeouts.millis(1500), 50_000);
+
     private static final List<Read> READS = """
             quorum KV/Range key: 'k'
             local  KV/Range key: 'k' serializable: true
@@ -135,7 +138,7 @@ class IsolatedReadsIT {
     private static void start(List<TestNode> nodes) throws Exception {
         var cluster = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {
-            node.start(cluster, "--election-timeout=1500", "--bcrypt-cost=4");
+            node.start(cluster, "--election-timeout=" + ELECTION_MILLIS, "--bcrypt-cost=4");
         }
         nodes.forEach(TestNode::awaitHealth);
     }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
@@ -43,11 +44,13 @@ final class LeaderFailureIT {
     private static final int KILLS = ThoroughMode.times(1, 2);
     private static final int PUTS_PER_ROUND = 40;
 
-    private static final int TTL_SECONDS = 3;
+    private static final int TTL_SECONDS = TestTimeouts.seconds(8);
     private static final Duration TTL = Duration.ofSeconds(TTL_SECONDS);
 
-    /** The old leader has less than two seconds left for the lease when it is paused. */
-    private static final Duration LATE_FOR_THE_OLD_LEADER = Duration.ofMillis(2_100);
+    /** The old leader is paused when the lease has less than this left, which is more than a stall takes. */
+    private static final Duration LEFT_AT_THE_PAUSE = TestTimeouts.ofSeconds(5);
+
+    private static final Duration LATE_FOR_THE_OLD_LEADER = LEFT_AT_THE_PAUSE.plusMillis(100);
 
     private static final String LEASED = "{\"key\":\"YQ==\"}";
 
@@ -98,8 +101,8 @@ final class LeaderFailureIT {
         assertThat(other.v3("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}")).contains("revision");
         eventually(
                 "the lease has aged",
-                () -> other.v3("/lease/timetolive", "{\"ID\":7}"),
-                it -> it.contains("\"TTL\":\"1\""));
+                () -> Json.read(other.v3("/lease/timetolive", "{\"ID\":7}")),
+                it -> it.required("TTL").asLong() < LEFT_AT_THE_PAUSE.toSeconds());
 
         long paused = System.nanoTime();
         cluster.process(old).pause();

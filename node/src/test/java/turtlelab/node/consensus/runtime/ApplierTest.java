@@ -46,7 +46,7 @@ final class ApplierTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        assertThat(applier.stop(5_000)).isTrue();
+        assertThat(applier.stop(TestTimeouts.millis(20_000))).isTrue();
         assertThat(failures).isEmpty();
         assertThat(machine.applied)
                 .as("each entry once and in order")

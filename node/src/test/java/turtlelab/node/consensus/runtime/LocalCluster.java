@@ -95,7 +95,8 @@ final class LocalCluster implements AutoCloseable {
         var limits = RaftLimits.DEFAULTS.retaining(kept);
         var raft = new RaftConfig(id, 50, 5, true, true, limits);
         var config = EngineConfig.defaults(raft).withSnapshots(64, kept);
-        var engineRuntime = new EngineRuntime(TimeSource.SYSTEM, Duration.ofMillis(4), new SplittableRandom(++seed));
+        var engineRuntime = new EngineRuntime(
+                TimeSource.SYSTEM, TestTimeouts.of(Duration.ofMillis(4)), new SplittableRandom(++seed));
         var dependencies = new RaftConsensus.Dependencies(
                 member.log(), member.machine(), new LocalTransport(), member.fatal(), new ParkingThread());
         var consensus = RaftConsensus.open(config, engineRuntime, dependencies);

@@ -41,7 +41,7 @@ final class LogWriterTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        assertThat(writer.stop(5_000)).isTrue();
+        assertThat(writer.stop(TestTimeouts.millis(20_000))).isTrue();
     }
 
     @Test

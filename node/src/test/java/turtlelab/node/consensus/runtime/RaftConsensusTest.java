@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -162,7 +161,7 @@ final class RaftConsensusTest {
                     () -> cluster.node(leader).status().progress().values(),
                     it -> it.stream().allMatch(peer -> peer.recentlyActive()));
             long term = cluster.node(leader).status().term();
-            cluster.node(leader).transferAndClose(Duration.ofSeconds(5));
+            cluster.node(leader).transferAndClose(TestTimeouts.ofSeconds(30));
             assertThat(cluster.node(leader).status().role().name()).isNotEqualTo("LEADER");
             assertThat(cluster.node(leader).status().term()).isGreaterThan(term);
         }

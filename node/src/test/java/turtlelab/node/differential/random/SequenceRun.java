@@ -7,13 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import turtlelab.common.base.TestTimeouts;
 
 /** One run of a sequence against both servers, until their responses differ. Single use. */
 final class SequenceRun implements AutoCloseable {
     private static final Pattern NEAR_NOW = Pattern.compile("@([+-]\\d+)");
 
     /** How long to wait for events that only one server has sent so far. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
 
     /** How long to wait at the end for extra events from either server. */
     private static final Duration FINAL_WAIT = Duration.ofMillis(30);

@@ -23,7 +23,7 @@ import turtlelab.node.replica.ThrowingHandler;
 /** A client port that serves {@link EchoRpc} and nothing else. */
 final class EchoPort implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    private static final Duration TIMEOUT = Duration.ofSeconds(12);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(12);
     private static final int WAIT_MILLIS = TestTimeouts.millis(20_000);
 
     final EchoRpc echo = new EchoRpc();

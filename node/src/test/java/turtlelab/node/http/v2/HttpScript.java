@@ -2,6 +2,7 @@ package turtlelab.node.http.v2;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public record HttpScript(List<Block> blocks) {
     private static final Pattern TIMES = Pattern.compile("(\\d+)x (.*)");
     private static final Pattern SHORT = Pattern.compile("\\{([^{}*]+)\\*(\\d+)}");
     private static final Pattern LONG = Pattern.compile("([^\\d{}*]{1,4}?)\\1{63,}");
+
+    private static final Pattern TTL = Pattern.compile("(?<=\"ttl\":)\\d+");
+
+    /** Every TTL in the responses of a script is a multiple of this many seconds. */
+    private static final long TTL_STEP = 1000;
 
     /** The server whose responses are expected. */
     public enum Engine {
@@ -84,10 +90,22 @@ public record HttpScript(List<Block> blocks) {
     /** A server's actual responses, in the format of {@link #expected}. */
     public String play(RawHttp server) throws IOException {
         var played = new StringBuilder();
+        long start = System.nanoTime();
         for (var block : blocks) {
-            played.append(shown(block.request, shown(response(server, block))));
+            var response = shown(response(server, block));
+            var elapsed = Duration.ofNanos(System.nanoTime() - start);
+            played.append(shown(block.request, withFullTtls(response, elapsed)));
         }
         return played.toString();
+    }
+
+    /** Rounds each remaining TTL up to the one that was set, if the elapsed time explains the difference. */
+    private static String withFullTtls(String response, Duration elapsed) {
+        return TTL.matcher(response).replaceAll(ttl -> {
+            long left = Long.parseLong(ttl.group());
+            long full = Math.ceilDiv(left, TTL_STEP) * TTL_STEP;
+            return Long.toString(full - left <= elapsed.toSeconds() ? full : left);
+        });
     }
 
     /** The responses that the script expects. */

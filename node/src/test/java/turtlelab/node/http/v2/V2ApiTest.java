@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.replica.FakeReplica;
+import turtlelab.node.replica.ManualNodeTime;
 
 class V2ApiTest {
     private static final String JSON = "Content-Type: application/json";
@@ -18,7 +19,7 @@ class V2ApiTest {
 
     @BeforeEach
     void open() throws Exception {
-        port = new V2Port<>(new FakeReplica());
+        port = new V2Port<>(new FakeReplica(), new ManualNodeTime());
     }
 
     @AfterEach

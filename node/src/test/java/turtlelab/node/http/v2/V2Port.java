@@ -27,6 +27,11 @@ final class V2Port<R extends Replica> implements AutoCloseable {
     private final ClientPort port;
 
     V2Port(R replica) throws Exception {
+        this(replica, TimeSource.SYSTEM);
+    }
+
+    /** Creates a port whose v2 API computes expirations with this clock. */
+    V2Port(R replica, TimeSource time) throws Exception {
         this.replica = replica;
         var dependencies = new ReplicatedMembers.Dependencies(
                 _ -> Optional.empty(),
@@ -38,7 +43,7 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                 replica,
                 members,
                 new V2Api.Dependencies(
-                        TimeSource.SYSTEM,
+                        time,
                         new PasswordHasher(new SecureRandom(), 4),
                         new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
         port = ClientPort.open(

@@ -3,12 +3,12 @@ package turtlelab.node.transport.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.javalin.Javalin;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.RefusingPort;
@@ -32,7 +32,7 @@ import turtlelab.node.tls.PortTls;
 class HttpLeaseForwarderTest {
     private final FakeReplica replica = new FakeReplica();
     private final Lessor lessor = StandaloneLessor.of(replica);
-    private final HttpLeaseForwarder calls = new HttpLeaseForwarder(PortTls.NONE, Duration.ofSeconds(30));
+    private final HttpLeaseForwarder calls = new HttpLeaseForwarder(PortTls.NONE, TestTimeouts.ofSeconds(30));
     private final Javalin server = Javalin.create(config -> {
         config.startup.showJavalinBanner = false;
         new PeerRoutes(replica, new FakeMembers(replica), lessor, TimeSource.SYSTEM, ServerInfo.DEFAULT).addTo(config);

@@ -33,7 +33,7 @@ import turtlelab.node.tls.PortTls;
 /** Tests the HTTP client and routes of the peer port together. */
 final class PeerHttpClientTest {
     private final FakeReplica replica = new FakeReplica();
-    private final PeerHttpClient calls = new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30));
+    private final PeerHttpClient calls = new PeerHttpClient(PortTls.NONE, TestTimeouts.ofSeconds(30));
     private final MemberService members = new ReplicatedMembers(
             replica,
             new ReplicatedMembers.Dependencies(_ -> Optional.of(Duration.ofMinutes(1)), calls, TimeSource.SYSTEM),
