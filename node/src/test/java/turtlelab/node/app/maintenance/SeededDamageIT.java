@@ -55,12 +55,10 @@ class SeededDamageIT {
                     var value = new byte[run == 0 ? 30_000 : 300];
                     random.nextBytes(value);
                     var base64 = Base64.getEncoder();
+                    var key = base64.encodeToString((run + "/" + i).getBytes(UTF_8));
                     node.v3(
                             "/kv/put",
-                            "{\"key\":\"%s\",\"value\":\"%s\"}"
-                                    .formatted(
-                                            base64.encodeToString((run + "/" + i).getBytes(UTF_8)),
-                                            base64.encodeToString(value)));
+                            "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, base64.encodeToString(value)));
                     assertThat(node.put(run + "/" + i, "value" + i)).isTrue();
                 }
                 data = dataOf(node);

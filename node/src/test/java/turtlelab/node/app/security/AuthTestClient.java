@@ -102,15 +102,15 @@ record AuthTestClient(String url, Tls tls, String token) {
 
     ManagedChannel channel() {
         var place = URI.create(url);
-        return NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(place.getHost(), place.getPort()),
-                        Tls.isHttps(url)
-                                ? TlsChannelCredentials.newBuilder()
-                                        .keyManager(tls.keyManagers())
-                                        .trustManager(tls.trustManager())
-                                        .build()
-                                : InsecureChannelCredentials.create())
-                .build();
+        var credentials = InsecureChannelCredentials.create();
+        if (Tls.isHttps(url)) {
+            credentials = TlsChannelCredentials.newBuilder()
+                    .keyManager(tls.keyManagers())
+                    .trustManager(tls.trustManager())
+                    .build();
+        }
+        var address = new InetSocketAddress(place.getHost(), place.getPort());
+        return NettyChannelBuilder.forAddress(address, credentials).build();
     }
 
     /**

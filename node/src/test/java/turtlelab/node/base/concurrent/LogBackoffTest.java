@@ -2,8 +2,8 @@ package turtlelab.node.base.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LogBackoffTest {
@@ -23,9 +23,12 @@ final class LogBackoffTest {
     }
 
     private List<Integer> due(int times) {
-        return IntStream.rangeClosed(1, times)
-                .filter(_ -> complaints.isDue(List.of()))
-                .boxed()
-                .toList();
+        var due = new ArrayList<Integer>();
+        for (int i = 1; i <= times; i++) {
+            if (complaints.isDue(List.of())) {
+                due.add(i);
+            }
+        }
+        return due;
     }
 }

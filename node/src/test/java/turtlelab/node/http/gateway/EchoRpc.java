@@ -55,7 +55,7 @@ final class EchoRpc {
 
             private void answer(long id) {
                 for (; left > 0 && sink.isReady(); left--) {
-                    sink.send(LeaseKeepAliveResponse.newBuilder().setID(id).build());
+                    sink.send(response(id));
                     sent.incrementAndGet();
                 }
                 if (left == 0) {
@@ -82,5 +82,15 @@ final class EchoRpc {
                 open.decrementAndGet();
             }
         };
+    }
+
+    /** The responses of a flood have long numbers, so that fewer of them fill the socket buffers. */
+    private static LeaseKeepAliveResponse response(long id) {
+        var response = LeaseKeepAliveResponse.newBuilder().setID(id);
+        if (id >= FLOOD) {
+            response.setTTL(Long.MAX_VALUE);
+            response.getHeaderBuilder().setClusterId(-1).setMemberId(-1).setRaftTerm(-1);
+        }
+        return response.build();
     }
 }

@@ -212,7 +212,7 @@ class StreamsTest {
             chunk(socket, "{\"ID\":2}");
             eventually("the responses flow", port.echo.sent::get, it -> it > 1000);
             var stuck = awaitStall();
-            assertThat(stuck).isLessThan(1_000_000); // Little more than the socket buffers.
+            assertThat(stuck).isLessThan(150_000); // Little more than the socket buffers.
             assertThat(port.echo.requests.get()).isEqualTo(1);
         }
         eventually("the call has ended", port.echo.open::get, it -> it == 0);
@@ -229,7 +229,7 @@ class StreamsTest {
             var socket = http.newWebSocketBuilder().buildAsync(url, reader).join();
             socket.sendText("{\"ID\":100000000}", true).join();
             eventually("the responses flow", port.echo.sent::get, it -> it > 1000);
-            assertThat(awaitStall()).isLessThan(1_000_000);
+            assertThat(awaitStall()).isLessThan(150_000);
             socket.abort();
         }
         eventually("the call has ended", port.echo.open::get, it -> it == 0);

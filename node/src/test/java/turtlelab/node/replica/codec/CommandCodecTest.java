@@ -76,14 +76,19 @@ class CommandCodecTest {
     @Test
     void randomBytesAreMalformed() {
         var random = new Random(9);
+        int malformed = 0;
         for (int i = 0; i < 30_000; i++) {
             var bytes = new byte[random.nextInt(100)];
             random.nextBytes(bytes);
             if (bytes.length > 0) {
                 bytes[0] = 1;
             }
-            isMalformed(bytes);
+            if (isMalformed(bytes)) {
+                malformed++;
+            }
         }
+        // A few random inputs happen to be short commands.
+        assertThat(malformed).isGreaterThan(29_950);
     }
 
     @Test

@@ -107,13 +107,14 @@ class RangeSelectorTest {
     }
 
     private static boolean isLarge(KvResponse response) {
-        return response instanceof KvResponse.Success(KvResult.Ranged(var given, var _, var _, var _))
-                && given.stream()
-                                .mapToLong(it -> OVERHEAD
-                                        + it.key().length()
-                                        + it.value().length())
-                                .sum()
-                        >= RESPONSE_BYTES;
+        if (!(response instanceof KvResponse.Success(KvResult.Ranged(var given, var _, var _, var _)))) {
+            return false;
+        }
+        long bytes = 0;
+        for (var pair : given) {
+            bytes += OVERHEAD + pair.key().length() + pair.value().length();
+        }
+        return bytes >= RESPONSE_BYTES;
     }
 
     /** Sorting all keys by value retains the values, even if they are not returned. */
