@@ -440,7 +440,7 @@
             <forkCount>${test.processes}</forkCount>
             <runOrder>alphabetical</runOrder>
             <excludedGroups>${test.long}</excludedGroups>
-            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline}</argLine>
             <properties>
               <configurationParameters>${test.junit}</configurationParameters>
             </properties>
@@ -457,7 +457,7 @@
               <include>${it.classes}</include>
             </includes>
             <excludedGroups>${it.excludedTags}</excludedGroups>
-            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline}</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <environmentVariables>
               <TURTLE_AOT>wait</TURTLE_AOT>

@@ -38,13 +38,8 @@ public final class TestNode implements AutoCloseable {
      * @param number last part of its address in the network of the test
      */
     public TestNode(Path directory, TestNetwork network, int number) {
-        this(directory, "n" + number, network.address(number));
-    }
-
-    /** A node for a program that runs outside JUnit and has an address of its own. */
-    public TestNode(Path directory, String name, String host) {
-        this.name = name;
-        this.host = host;
+        this.name = "n" + number;
+        this.host = network.address(number);
         this.directory = directory.resolve(name);
         this.advertised = peerUrl();
     }

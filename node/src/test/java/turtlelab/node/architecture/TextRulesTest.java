@@ -34,7 +34,7 @@ class TextRulesTest {
     @Test
     void aLineOf120ColumnsIsTheLongestUnlessItImports() {
         assertThat(TextRules.shortLines(main("x".repeat(120)))).isEmpty();
-        assertThat(TextRules.shortLines(main("\n" + "x".repeat(121)))).hasToString("[" + MAIN + ":2: 101 columns]");
+        assertThat(TextRules.shortLines(main("\n" + "x".repeat(121)))).hasToString("[" + MAIN + ":2: 121 columns]");
         assertThat(TextRules.shortLines(main("import " + "x".repeat(121) + ";")))
                 .isEmpty();
     }

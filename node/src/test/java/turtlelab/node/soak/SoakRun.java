@@ -30,11 +30,11 @@ public final class SoakRun {
     /** Set by Ctrl-C, which also stops the members, so their failures no longer count. */
     private volatile boolean ending;
 
-    private SoakRun(Path directory, int network, long seed) {
+    private SoakRun(Path directory, long seed) {
         this.directory = directory;
         this.seed = seed;
         this.plan = new SoakPlan(seed);
-        this.soakCluster = new SoakCluster(directory, network);
+        this.soakCluster = new SoakCluster(directory);
         this.clients = new SoakClients(soakCluster, seed);
         var backup = new BackupRestorer(soakCluster, clients, directory);
         this.operator = new SoakOperator(soakCluster, backup, soakCounters, new Random(seed));
@@ -43,11 +43,11 @@ public final class SoakRun {
     /**
      * Exits with 1 if a guarantee was violated.
      *
-     * @param args a dedicated directory, a network number, minutes, and the seed
+     * @param args a dedicated directory, minutes, and the seed
      */
     public static void main(String[] args) throws Exception {
-        var soakRun = new SoakRun(Path.of(args[0]), Integer.parseInt(args[1]), Long.parseLong(args[3]));
-        System.exit(soakRun.run(Integer.parseInt(args[2])) ? 0 : 1);
+        var soakRun = new SoakRun(Path.of(args[0]), Long.parseLong(args[2]));
+        System.exit(soakRun.run(Integer.parseInt(args[1])) ? 0 : 1);
     }
 
     private boolean run(int minutes) throws Exception {

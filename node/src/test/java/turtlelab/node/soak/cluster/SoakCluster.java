@@ -9,28 +9,21 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 /** The members of the soak cluster. One thread changes them; any thread may read them. */
 public final class SoakCluster implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = TestTimeouts.seconds(90);
 
-    /** The second octet of the members' addresses. Neither labs nor integration tests use this block. */
-    private static final int ADDRESS_BLOCK = 21;
-
     private final Path directory;
-    private final int network;
+    private final TestNetwork network = TestNetwork.allocate();
     private final List<SoakMember> members = new CopyOnWriteArrayList<>();
     private boolean closed;
 
-    /**
-     * Creates an empty cluster.
-     *
-     * @param network an address range used by no other run
-     */
-    public SoakCluster(Path directory, int network) {
+    /** Creates an empty cluster. */
+    public SoakCluster(Path directory) {
         this.directory = directory;
-        this.network = network;
     }
 
     /** Creates the initial members without starting them. */
@@ -133,7 +126,7 @@ public final class SoakCluster implements AutoCloseable {
     }
 
     private TestNode node(int number) {
-        return new TestNode(directory, "n" + number, "127.%d.%d.%d".formatted(ADDRESS_BLOCK, network, number));
+        return new TestNode(directory, network, number);
     }
 
     private Path log(TestNode node) {
