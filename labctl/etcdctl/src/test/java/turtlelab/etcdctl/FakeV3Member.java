@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.KeyValue;
@@ -36,6 +37,7 @@ final class FakeV3Member implements AutoCloseable {
 
     private final Server server;
     private final AtomicInteger puts = new AtomicInteger();
+    private final AtomicBoolean failsNextStatus = new AtomicBoolean();
     private final Optional<Status> failure;
 
     private FakeV3Member(Optional<Status> failure) {
@@ -62,6 +64,10 @@ final class FakeV3Member implements AutoCloseable {
 
     String endpoint() {
         return HOST + ":" + server.getPort();
+    }
+
+    void timeOutNextStatus() {
+        failsNextStatus.set(true);
     }
 
     /** How many puts arrived. */
@@ -103,10 +109,14 @@ final class FakeV3Member implements AutoCloseable {
         }
     }
 
-    private static final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
+    private final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
 
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
+            if (failsNextStatus.getAndSet(false)) {
+                observer.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
+                return;
+            }
             observer.onNext(StatusResponse.newBuilder().setHeader(HEADER).build());
             observer.onCompleted();
         }

@@ -101,6 +101,17 @@ class V3CommandsTest {
     }
 
     @Test
+    void oneLateStatusDoesNotMakeAMemberLookPaused() throws Exception {
+        try (var failing = FakeV3Member.failing(Status.DEADLINE_EXCEEDED)) {
+            failing.timeOutNextStatus();
+
+            var result = PatientEtcdctl.run(Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1");
+
+            assertThat(result.err()).contains("this member has no leader");
+        }
+    }
+
+    @Test
     void aRefusedConnectionIsNamed() {
         assertThat(PatientEtcdctl.run(Map.of(), "--endpoints", UNUSED, "get", "a")
                         .err())

@@ -14,6 +14,7 @@ import turtlelab.node.labcontrol.LabControlServer;
 final class NodeDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(1900);
+    private static final int SHUTDOWN_WAITS = 10;
     private static final int EXIT_FAILURE = 1;
 
     private NodeDaemon() {}
@@ -83,10 +84,14 @@ final class NodeDaemon {
         var closing = Thread.ofPlatform().daemon().name("closing").unstarted(() -> close(node, data));
         closing.start();
         try {
-            if (!closing.join(SHUTDOWN_TIMEOUT)) {
-                LOG.warn("shutdown timed out; acknowledged writes are on disk, so exiting now");
-                Runtime.getRuntime().halt(EXIT_FAILURE);
+            // In several waits, so that a stall of the whole host uses up only one of them.
+            for (int i = 0; i < SHUTDOWN_WAITS; i++) {
+                if (closing.join(SHUTDOWN_TIMEOUT.dividedBy(SHUTDOWN_WAITS))) {
+                    return;
+                }
             }
+            LOG.warn("shutdown timed out; acknowledged writes are on disk, so exiting now");
+            Runtime.getRuntime().halt(EXIT_FAILURE);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -1,9 +1,11 @@
 package turtlelab.etcdctl.v3;
 
+import io.grpc.Channel;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.StatusRequest;
@@ -24,6 +26,7 @@ public final class CtlErrors {
     static final int BAD_ARGUMENTS = 128;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final int PROBE_ATTEMPTS = 3;
 
     private CtlErrors() {}
 
@@ -79,15 +82,28 @@ public final class CtlErrors {
         return leaderless(cluster);
     }
 
+    /** Asks again after a timeout, which a stall of this host causes as well as a paused node. */
+    private static long askForLeader(GrpcCluster cluster) throws GrpcCallException {
+        Function<Channel, Long> leader = channel -> MaintenanceGrpc.newBlockingStub(channel)
+                .status(StatusRequest.getDefaultInstance())
+                .getLeader();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return cluster.read(leader);
+            } catch (GrpcCallException e) {
+                if (!e.isTimeout() || attempt == PROBE_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private static String leaderless(GrpcCluster failed) {
         try (var cluster = new GrpcCluster(
                 EndpointResolver.fixed(failed.endpoints()),
                 GrpcTimeouts.of(PROBE_TIMEOUT, PROBE_TIMEOUT),
                 failed.access())) {
-            long leader = cluster.read(channel -> MaintenanceGrpc.newBlockingStub(channel)
-                    .status(StatusRequest.getDefaultInstance())
-                    .getLeader());
-            return leader == 0 ? "\nthis member has no leader: a majority must run, and reach it" : "";
+            return askForLeader(cluster) == 0 ? "\nthis member has no leader: a majority must run, and reach it" : "";
         } catch (GrpcCallException e) {
             return "\n"
                     + e.endpoint()
