@@ -23,8 +23,9 @@ import turtlelab.node.snapshot.etcd.RestoredEtcdLog;
  * An importer of a data dir that etcd's {@code snapshot restore} has written. The member keeps its
  * IDs, and etcd's files are kept in {@code member/etcd}.
  *
- * <p>The new directory is complete before it gets the name {@code member.imported}. From then on
- * every step can be repeated, so the next start finishes an import that a crash interrupted.
+ * <p>The new directory is complete before it gets the name {@code member.imported}. The import is decided when
+ * etcd's files move into it. After a crash before that moment, the next start imports anew. After a later one, it
+ * repeats the remaining steps.
  */
 public record EtcdDataDirImporter(Path data, Path wal) {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdDataDirImporter.class);
@@ -35,10 +36,16 @@ public record EtcdDataDirImporter(Path data, Path wal) {
      * @throws IOException with the reason, if it cannot be imported; nothing was changed
      */
     public void run() throws IOException {
-        if (Files.exists(imported())) {
+        if (Files.exists(kept())) {
+            if (Files.exists(member())) {
+                throw new IOException(
+                        "an interrupted import has left %s, and %s was created since: move away the one that you do not want"
+                                .formatted(imported(), member()));
+            }
             finish();
             return;
         }
+        SnapshotRestorer.remove(imported()); // its source may have been replaced since it was built
         if (!Files.exists(database()) || Files.exists(member().resolve(DataDirValidator.STATE_FILE))) {
             return;
         }
@@ -54,6 +61,7 @@ public record EtcdDataDirImporter(Path data, Path wal) {
                 throw refusal("another process is using it");
             }
             build(readIdentity(channel));
+            move(member(), kept());
             finish();
         }
     }
@@ -90,12 +98,9 @@ public record EtcdDataDirImporter(Path data, Path wal) {
     }
 
     private void finish() throws IOException {
-        var kept = imported().resolve("etcd");
-        if (!Files.exists(kept)) {
-            move(member(), kept);
-        }
+
         if (!absolute(wal).equals(absolute(member().resolve("wal")))) {
-            replaceOuterWal(kept);
+            replaceOuterWal(kept());
         }
         SnapshotRestorer.remove(data.resolve("member.importing"));
         move(imported(), member());
@@ -158,6 +163,10 @@ public record EtcdDataDirImporter(Path data, Path wal) {
 
     private Path database() {
         return member().resolve("snap/db");
+    }
+
+    private Path kept() {
+        return imported().resolve("etcd");
     }
 
     private Path imported() {

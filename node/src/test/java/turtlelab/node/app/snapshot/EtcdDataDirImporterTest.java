@@ -108,6 +108,34 @@ class EtcdDataDirImporterTest {
     }
 
     @Test
+    void aRestoreThatReplacedTheSourceOfAnInterruptedImportIsServed() throws IOException {
+        var data = folder.resolve("etcdctl-3.4");
+        run(data);
+        Files.move(data.resolve("member"), data.resolve("member.imported"));
+        Files.move(data.resolve("member.imported/etcd"), folder.resolve("replaced"));
+        Files.move(folder.resolve("etcdutl-3.5/member"), data.resolve("member"));
+
+        run(data);
+
+        assertThat(assertImported(data, data.resolve("member/wal")))
+                .as("the bumped revision")
+                .isGreaterThan(1_000_000_000);
+    }
+
+    @Test
+    void aRestoreBesideAnAlmostFinishedImportIsRefusedUnchanged() throws IOException {
+        var data = folder.resolve("etcdctl-3.4");
+        run(data);
+        Files.move(data.resolve("member"), data.resolve("member.imported"));
+        Files.move(folder.resolve("etcdutl-3.5/member"), data.resolve("member"));
+        var before = contents(data);
+
+        assertThatThrownBy(() -> run(data)).hasMessageContainingAll("member.imported", "move away");
+
+        assertThat(contents(data)).isEqualTo(before);
+    }
+
+    @Test
     void aWalElsewhereIsReplacedAndKept() throws IOException {
         var data = folder.resolve("etcdutl-3.5");
         var wal = Files.move(data.resolve("member/wal"), folder.resolve("wal"));
