@@ -2,17 +2,23 @@ package turtlelab.features.summary;
 
 import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Tags;
-import org.junit.platform.commons.annotation.Testable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.params.ParameterizedTest;
 import turtlelab.features.summary.BuildSummary.Scope;
 
 /**
@@ -22,6 +28,9 @@ import turtlelab.features.summary.BuildSummary.Scope;
 final class ExpectedTests {
     private static final String CORE_SUITE = "turtlelab.features.CoreFeaturesIT";
     private static final String WHOLE_SUITE = "turtlelab.features.AcceptanceIT";
+
+    private static final List<Class<? extends Annotation>> TEST_ANNOTATIONS =
+            List.of(Test.class, ParameterizedTest.class, RepeatedTest.class, TestFactory.class, TestTemplate.class);
 
     private ExpectedTests() {}
 
@@ -47,8 +56,11 @@ final class ExpectedTests {
         if (type.getModifiers().contains(JavaModifier.ABSTRACT) || hasTag(type.getAnnotations(), longTags)) {
             return false;
         }
-        return type.getAllMethods().stream()
-                .anyMatch(it -> it.isMetaAnnotatedWith(Testable.class) && !hasTag(it.getAnnotations(), longTags));
+        return type.getAllMethods().stream().anyMatch(it -> isTest(it) && !hasTag(it.getAnnotations(), longTags));
+    }
+
+    private static boolean isTest(JavaMethod method) {
+        return TEST_ANNOTATIONS.stream().anyMatch(method::isAnnotatedWith);
     }
 
     /** A tag stands alone, is one of several, or is part of one of our own annotations, such as {@code NeedsEtcd}. */

@@ -39,7 +39,8 @@ class ExpectedTestsTest {
     @Test
     void aClassIsExpectedIfOneOfItsTestsHasNoLongTag() {
         var samples = new ClassFileImporter()
-                .importClasses(OnlyLong.class, PartlyLong.class, Inheriting.class, TaggedAsAWhole.class);
+                .importClasses(
+                        NeedsEtcd.class, OnlyLong.class, PartlyLong.class, Inheriting.class, TaggedAsAWhole.class);
 
         assertThat(samples)
                 .filteredOn(it -> ExpectedTests.hasUntaggedTest(it, Set.of(LongTags.ETCD, LongTags.LOAD)))

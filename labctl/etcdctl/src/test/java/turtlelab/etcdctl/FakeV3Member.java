@@ -7,6 +7,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +44,7 @@ final class FakeV3Member implements AutoCloseable {
     private FakeV3Member(Optional<Status> failure) {
         this.failure = failure;
         try {
-            server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(new Keys())
                     .addService(new Maintenance())
                     .build()

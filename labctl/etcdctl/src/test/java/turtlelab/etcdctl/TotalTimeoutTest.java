@@ -12,7 +12,7 @@ class TotalTimeoutTest {
 
     @Test
     void theCommandTimesOutBeforeEveryEndpointDoes() throws Exception {
-        try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+        try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             var url = "http://127.0.0.1:" + silent.getLocalPort();
             var endpoints = String.join(",", url, url, url, url);
             var etcdctlResult = EtcdctlResult.ours(

@@ -3,6 +3,7 @@ package turtlelab.labctl.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,7 @@ class DiscoveryServerIT {
 
     private static DiscoveryServer open(Clock time, Duration stale, DiscoveryServer.Faults faults) {
         var tokens = new DiscoveryTokenStore(new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
-        var address = new InetSocketAddress("127.0.0.1", 0);
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         return DiscoveryServer.open(address, "", tokens, faults, time);
     }
 

@@ -1,5 +1,6 @@
 package turtlelab.node.http;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class TestPort implements AutoCloseable {
     TestPort(RequestLimits limits, AccessRules access) throws Exception {
         port = ClientPort.open(
                 new ClientPort.Settings(
-                        new ListenAddresses(List.of(new InetSocketAddress(HOST, 0))),
+                        new ListenAddresses(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
                         new ListenAddresses(List.of()),
                         new ListenAddresses(List.of()),
                         limits,

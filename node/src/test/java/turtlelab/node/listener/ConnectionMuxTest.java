@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -23,7 +24,6 @@ import turtlelab.node.tls.AcceptedConnection;
 
 class ConnectionMuxTest {
     private static final String LARGE_HEADERS = "GET /hello HTTP/1.1\r\nHost: a\r\nToken: " + "a".repeat(1_000_000);
-    private static final String HOST = "127.0.0.1";
     private static final byte[] MAGIC = "MAGIC\n".getBytes(US_ASCII);
     private static final String GET = "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
     private static final int WAIT_MILLIS = TestTimeouts.millis(20_000);
@@ -176,8 +176,12 @@ class ConnectionMuxTest {
     @Test
     void aSilentConnectionTimesOut() throws Exception {
         try (var impatient = open(new SnifferLimits(1024, 100, Duration.ofMillis(200)));
-                var silent = new Socket(HOST, impatient.addresses().getFirst().getPort());
-                var slow = new Socket(HOST, impatient.addresses().getFirst().getPort())) {
+                var silent = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        impatient.addresses().getFirst().getPort());
+                var slow = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        impatient.addresses().getFirst().getPort())) {
             slow.getOutputStream().write("GET /hello HTTP/1.1\r\nX-".getBytes(US_ASCII));
             assertThat(isClosedByPeer(silent)).isTrue();
             assertThat(isClosedByPeer(slow)).isTrue();
@@ -189,7 +193,9 @@ class ConnectionMuxTest {
         try (var small = open(new SnifferLimits(1024, 3, Duration.ofSeconds(60)))) {
             var sockets = new ArrayList<Socket>();
             for (int i = 0; i < 4; i++) {
-                sockets.add(new Socket(HOST, small.addresses().getFirst().getPort()));
+                sockets.add(new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        small.addresses().getFirst().getPort()));
                 sockets.getLast().getOutputStream().write('G');
             }
             assertThat(isClosedByPeer(sockets.getFirst())).isTrue();
@@ -202,7 +208,7 @@ class ConnectionMuxTest {
     }
 
     private ConnectionMux open(SnifferLimits limits) throws Exception {
-        var address = List.of(new InetSocketAddress(HOST, 0));
+        var address = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         return ConnectionMux.open(
                 new PortConfig("test", new ListenAddresses(address), limits, TimeSource.SYSTEM),
                 protocolRoutes(),
@@ -225,7 +231,8 @@ class ConnectionMuxTest {
     }
 
     private Socket connect() throws IOException {
-        return new Socket(HOST, mux.addresses().getFirst().getPort());
+        return new Socket(
+                InetAddress.getLoopbackAddress(), mux.addresses().getFirst().getPort());
     }
 
     private String exchange(String request) throws IOException {

@@ -51,7 +51,7 @@ final class PeerKeepaliveTest {
     @Test
     void aLinkReportsItsTimeoutEvenWithManyPendingWrites() throws Exception {
         var local = new LocalPeer(CLUSTER, SELF, UrlSet.parse("http://127.0.0.1:1"), time, PortTls.NONE);
-        try (var mute = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var network = new PeerTransport(local, new NoOpListener())) {
             network.membershipChanged(other(mute.getLocalPort()));
             try (var accepted = mute.accept()) {

@@ -3,6 +3,7 @@ package turtlelab.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -44,7 +45,7 @@ final class TestPeer implements PeerListener, AutoCloseable {
     }
 
     static TestPeer open(long cluster, long id, int port) throws IOException {
-        var socket = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", port));
+        var socket = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         var opened = new TestPeer(socket, new ClusterId(cluster), new MemberId(id));
         opened.acceptor.start();
         return opened;

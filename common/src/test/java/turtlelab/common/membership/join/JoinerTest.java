@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -278,7 +279,7 @@ class JoinerTest {
         source.size = OptionalInt.of(3);
         source.listed.clear();
         defaultClientPort = cluster.clientPort(1);
-        var peerPort = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var peerPort = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var tls = new TestCa(folder).issue("peer", "127.0.0.1").read();
         peerPort.setHttpsConfigurator(new HttpsConfigurator(tls.context()));
         peerPort.start();

@@ -39,7 +39,7 @@ class ClassServerTest {
         }
         origin = "http://127.0.0.1:" + port;
         server = new ClassServer(
-                new InetSocketAddress("127.0.0.1", port),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 Optional.empty(),
                 Optional.of(URI.create(PUBLIC)),
                 "K7M-2QX",

@@ -12,6 +12,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ final class FullResponseServer implements AutoCloseable {
     private final Server server;
 
     FullResponseServer() throws IOException {
-        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0));
+        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         List.of(
                         KVGrpc.getServiceDescriptor(),
                         WatchGrpc.getServiceDescriptor(),

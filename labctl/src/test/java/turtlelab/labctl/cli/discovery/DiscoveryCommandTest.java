@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ class DiscoveryCommandTest {
     void open() {
         var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service = DiscoveryServer.open(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 "",
                 new DiscoveryTokenStore(settings, Clock.SYSTEM),
                 DiscoveryServer.Faults.NONE,

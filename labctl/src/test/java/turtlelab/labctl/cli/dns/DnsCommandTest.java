@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ class DnsCommandTest {
     void open() {
         var time = Clock.SYSTEM;
         var zone = new DnsZone(NodeRecords.name("lab.test"), 1, time);
-        server = DnsServer.open(new InetSocketAddress("127.0.0.1", 0), zone, DnsFaults.NONE, time);
+        server = DnsServer.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), zone, DnsFaults.NONE, time);
         at = "127.0.0.1:" + server.address().getPort();
     }
 

@@ -46,7 +46,7 @@ class DnsServerTest {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
 
     private static final Name ZONE = NodeRecords.name("lab.test");
-    private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 0);
+    private static final InetSocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final RecordingClock time = new RecordingClock();
     private final DnsZone zone = new DnsZone(ZONE, 7, time);
@@ -233,7 +233,7 @@ class DnsServerTest {
             }
         }
         try (var socket = new java.net.Socket(
-                InetAddress.getByName("127.0.0.1"), server.address().getPort())) {
+                InetAddress.getLoopbackAddress(), server.address().getPort())) {
             socket.getOutputStream().write(new byte[] {0, 4, 1, 2, 3, 4});
         }
         assertThat(query("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -38,9 +38,8 @@ public record EtcdDataDirImporter(Path data, Path wal) {
     public void run() throws IOException {
         if (Files.exists(kept())) {
             if (Files.exists(member())) {
-                throw new IOException(
-                        "an interrupted import has left %s, and %s was created since: move away the one that you do not want"
-                                .formatted(imported(), member()));
+                throw new IOException("an interrupted import has left " + imported() + ", and " + member()
+                        + " was created since: move away the one that you do not want");
             }
             finish();
             return;

@@ -1,6 +1,7 @@
 package turtlelab.node.http.gateway;
 
 import io.javalin.http.HandlerType;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class EchoPort implements AutoCloseable {
             var rpc = opening.add(RpcServer.start(
                     api, echo.replica, AdmissionConfig.of(limits, new ThrowingHandler()), KeepalivePolicy.STANDARD));
             var gateway = new JsonGateway(api, limits, TIMEOUT, List.of(HandlerType.GET, HandlerType.POST));
-            var addresses = List.of(new InetSocketAddress(HOST, 0));
+            var addresses = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             front = opening.add(ConnectionMux.open(
                     new PortConfig("echo", new ListenAddresses(addresses), TimeSource.SYSTEM),
                     List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
@@ -58,7 +59,7 @@ final class EchoPort implements AutoCloseable {
     }
 
     Socket connect() throws Exception {
-        var socket = new Socket(HOST, port());
+        var socket = new Socket(InetAddress.getLoopbackAddress(), port());
         socket.setSoTimeout(WAIT_MILLIS);
         return socket;
     }

@@ -1,5 +1,6 @@
 package turtlelab.node.http.v2;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                         new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
         port = ClientPort.open(
                 new ClientPort.Settings(
-                        List.of(new InetSocketAddress("127.0.0.1", 0)),
+                        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                         RequestLimits.STANDARD,
                         "test",
                         Duration.ofSeconds(1)),

@@ -90,7 +90,7 @@ final class PeerHttpClientTest {
 
     @Test
     void theFirstResponseIsUsedWhileAnotherPeerHangs() throws IOException {
-        try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var other = HttpUrl.parse("http://127.0.0.1:" + silent.getLocalPort());
             assertThat(calls.fetchFirst(List.of(url()))).isPresent(); // The first request is slower.
             assertThat(supplyAsync(() -> calls.fetchFirst(List.of(other, url()))))

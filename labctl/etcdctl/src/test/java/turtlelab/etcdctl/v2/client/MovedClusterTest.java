@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ class MovedClusterTest {
 
     @BeforeEach
     void open() throws IOException {
-        member = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        member = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         url = "http://127.0.0.1:" + member.getAddress().getPort();
         member.createContext("/", exchange -> {
             var body = "{\"members\":[]}".getBytes(UTF_8);
