@@ -29,7 +29,7 @@ public final class GoText {
     private static final Pattern INTEGER = Pattern.compile("([+-]?)(?:(0[xbo]?)_?)?([0-9a-f]++(?:_[0-9a-f]++)*+)");
 
     private static final Pattern LITERAL_PART =
-            Pattern.compile("(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|" + "u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
+            Pattern.compile("(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
 
     private GoText() {}
 

@@ -111,7 +111,7 @@ record EtcdctlCase(String compared, String api, Map<String, String> variables, L
                 .replace("response_range", "ResponseRange")
                 .replace("response_delete_range", "ResponseDeleteRange")
                 .replaceAll("'(etcdctl del --prefix \\S+)'", "$1")
-                .replaceAll("(?m)^(Deprecated: Use `etcdutl .*\\n" + "|In etcd v3.6, .*)\\n", "")
+                .replaceAll("(?m)^(Deprecated: Use `etcdutl .*\\n|In etcd v3.6, .*)\\n", "")
                 .replaceAll("(?m)^hint: no leader: .*$", ""); // in place of an empty line
     }
 

@@ -50,7 +50,7 @@ class FeaturePrecheckIT {
 
     @Test
     void everyUndefinedStepIsReportedWithItsLineAndTheNearestSteps() throws IOException {
-        assertThat(labctlTest(START + "When Ada writes \"a\" = \"1\"\n" + "And the follower is killed\n"))
+        assertThat(labctlTest(START + "When Ada writes \"a\" = \"1\"\nAnd the follower is killed\n"))
                 .isEqualTo(1);
 
         assertThat(output.toString(UTF_8))

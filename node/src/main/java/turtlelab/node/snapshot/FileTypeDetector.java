@@ -21,7 +21,7 @@ final class FileTypeDetector {
                             + "|\\x8c\\x0d\\x04|\\x85..\\x03|\\x84.\\x03",
                     "it is encrypted: decrypt it first"),
             new Signature(
-                    "\\x1f\\x8b|PK\\x03\\x04|\\xfd7zXZ|\\x28\\xb5\\x2f\\xfd" + "|BZh|.{257}ustar",
+                    "\\x1f\\x8b|PK\\x03\\x04|\\xfd7zXZ|\\x28\\xb5\\x2f\\xfd|BZh|.{257}ustar",
                     "it is compressed or an archive: unpack it first"));
 
     private FileTypeDetector() {}

@@ -99,7 +99,7 @@ final class NodeConfigTest {
             value = {
                 "--listen-client-urls=http://127.0.0.1:1|--advertise-client-urls is required when"
                         + " --listen-client-urls is set explicitly",
-                "--listen-peer-urls=http://example.com:1|" + "expected IP in URL for binding (http://example.com:1)",
+                "--listen-peer-urls=http://example.com:1|expected IP in URL for binding (http://example.com:1)",
                 "--listen-peer-urls=http://:1|expected IP in URL for binding (http://:1)",
                 "--election-timeout=300|--election-timeout[300ms] should be at least as 5 times as"
                         + " --heartbeat-interval[100ms]",
@@ -113,7 +113,7 @@ final class NodeConfigTest {
                 "--listen-client-urls=https://127.0.0.1:1 --advertise-client-urls=https://h:1|"
                         + "TLS key/cert (--cert-file,"
                         + " --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme",
-                "--listen-peer-urls=http://0.0.0.0:2380|" + "--initial-advertise-peer-urls is required",
+                "--listen-peer-urls=http://0.0.0.0:2380|--initial-advertise-peer-urls is required",
                 "--listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=|"
                         + "--advertise-client-urls must not be empty when --listen-client-urls listens on every address"
                         + " (http://0.0.0.0:2379)",

@@ -133,7 +133,7 @@ final class V2ClusterIT {
         ok(put(
                 node,
                 "/v2/auth/roles/a",
-                "{\"role\":\"a\",\"permissions\":" + "{\"kv\":{\"read\":[\"/a/*\"],\"write\":[\"/a/*\"]}}}"));
+                "{\"role\":\"a\",\"permissions\":{\"kv\":{\"read\":[\"/a/*\"],\"write\":[\"/a/*\"]}}}"));
         ok(put(node, "/v2/auth/users/ann", "{\"user\":\"ann\",\"password\":\"a\",\"roles\":[\"a\"]}"));
         ok(put(node, "/v2/auth/enable", ""));
     }

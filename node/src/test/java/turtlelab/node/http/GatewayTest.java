@@ -163,7 +163,7 @@ class GatewayTest {
     void withoutALeaderNothingIsWrittenOrReadButSerializableReadsGoOn() throws Exception {
         post("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}");
         port.replica().loseLeader();
-        var refused = "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\"," + "\"code\":14}";
+        var refused = "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\",\"code\":14}";
         for (var call : new String[] {"/v3/kv/put", "/v3/kv/range", "/v3/kv/deleterange"}) {
             var response = post(call, "{\"key\":\"YQ==\"}");
             assertThat(response.status()).as(call).isEqualTo(503);

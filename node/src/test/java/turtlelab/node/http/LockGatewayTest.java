@@ -58,7 +58,7 @@ class LockGatewayTest {
 
     @Test
     void aCandidateAloneIsElectedAndMayProclaimAnotherValue() throws Exception {
-        var elected = "\"leader\":{\"name\":\"Zmk=\",\"key\":\"ZmkvMTIzNA==\",\"rev\":\"2\"," + "\"lease\":\"4660\"}}";
+        var elected = "\"leader\":{\"name\":\"Zmk=\",\"key\":\"ZmkvMTIzNA==\",\"rev\":\"2\",\"lease\":\"4660\"}}";
         var campaign = "{\"name\":\"Zmk=\",\"lease\":4660,\"value\":\"%s\"}";
         assertThat(post("/election/campaign", campaign.formatted("dg==")))
                 .isEqualTo("200 {" + header(2) + "," + elected);

@@ -52,7 +52,7 @@ class WebSocketIT {
             new Exchange(
                     "/v3/watch",
                     3,
-                    "{\"create_request\":{\"key\":\"YQ==\"}}" + "{\"create_request\":{\"key\":\"Yg==\"}}",
+                    "{\"create_request\":{\"key\":\"YQ==\"}}{\"create_request\":{\"key\":\"Yg==\"}}",
                     "{\"cancel_request\":{\"watch_id\":\"1\"}}"),
             new Exchange(
                     "/v3/watch",

@@ -25,15 +25,14 @@ final class StateMutations {
                     "consensus/engine/RaftRecovery.java",
                     "|| applied.index() == 0",
                     "|| applied.index() >= 0",
-                    MutationDetector.test(
-                            "consensus.engine.RaftRecoveryTest#" + "aMemberWithStateNeverSendsTheFirstEntry")),
+                    MutationDetector.test("consensus.engine.RaftRecoveryTest#aMemberWithStateNeverSendsTheFirstEntry")),
             new SourceMutation(
                     "startup reads the whole WAL into memory",
                     "consensus/wal/NewestEntries.java",
                     "while (bytes > maxBytes &&",
                     "while (bytes > Long.MAX_VALUE - maxBytes &&",
                     MutationDetector.test(
-                            "consensus.engine.LogReplayTest#" + "whatTheStateLacksIsAppliedFromTheDiskInSmallBatches")),
+                            "consensus.engine.LogReplayTest#whatTheStateLacksIsAppliedFromTheDiskInSmallBatches")),
             new SourceMutation(
                     "an interrupted reader closes the shared state file",
                     "storage/files/DiskFile.java",
@@ -47,33 +46,31 @@ final class StateMutations {
                     "consensus/engine/ApplyWorker.java",
                     "if (!busy.compareAndSet(false, true))",
                     "if (!busy.compareAndSet(busy.get(), true))",
-                    MutationDetector.test("consensus.engine.ApplyWorkerTest#" + "aConcurrentApplyIsRejected")),
+                    MutationDetector.test("consensus.engine.ApplyWorkerTest#aConcurrentApplyIsRejected")),
             new SourceMutation(
                     "a graceful shutdown persists a partly applied entry",
                     "replica/LocalReplica.java",
                     "halfApplied = !atRest;",
                     "halfApplied = false;",
-                    MutationDetector.test("replica.ReplicaMaintenanceTest#" + "whatWasLeftHalfAppliedIsNotWritten")),
+                    MutationDetector.test("replica.ReplicaMaintenanceTest#whatWasLeftHalfAppliedIsNotWritten")),
             new SourceMutation(
                     "a member ignores a failed sync of its state file",
                     "replica/CommitScheduler.java",
                     "fatal.failed(\"cannot sync the state file\", e);",
                     "",
-                    MutationDetector.test("replica.CommitSchedulerTest#" + "aFailedSyncIsFatalForAnyCaller")),
+                    MutationDetector.test("replica.CommitSchedulerTest#aFailedSyncIsFatalForAnyCaller")),
             new SourceMutation(
                     "a read-only transaction skips ReadIndex",
                     "grpc/KvCalls.java",
                     "TxnRequestChecks.isSerializable(request),",
                     "true,",
-                    MutationDetector.test(
-                            "app.robustness.IsolatedReadsIT#" + "aMemberThatIsCutOffServesOnlyLocalReads")),
+                    MutationDetector.test("app.robustness.IsolatedReadsIT#aMemberThatIsCutOffServesOnlyLocalReads")),
             new SourceMutation(
                     "proposal IDs repeat after a restart",
                     "replica/Proposer.java",
                     "new AtomicLong(time.now().toEpochMilli() << 20)",
                     "new AtomicLong()",
-                    MutationDetector.test(
-                            "replica.LocalReplicaTest#" + "anEntryFromBeforeARestartCompletesNoProposal")));
+                    MutationDetector.test("replica.LocalReplicaTest#anEntryFromBeforeARestartCompletesNoProposal")));
 
     private StateMutations() {}
 }

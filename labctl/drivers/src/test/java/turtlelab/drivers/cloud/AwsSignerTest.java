@@ -36,7 +36,7 @@ class AwsSignerTest {
                 "x-amz-date", MOMENT);
         assertThat(new AwsSigner(KEY, "us-east-1/service")
                         .sign(new AwsSigner.Request("POST", "/", "", new TreeMap<>(headers), "Param1=value1")))
-                .endsWith("Signature=ff11897932ad3f4e8b18135d722051e5" + "ac45fc38421b1da7b9d196a0fe09473a");
+                .endsWith("Signature=ff11897932ad3f4e8b18135d722051e5ac45fc38421b1da7b9d196a0fe09473a");
     }
 
     @Test

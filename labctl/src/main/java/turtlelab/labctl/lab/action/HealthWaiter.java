@@ -187,7 +187,7 @@ public final class HealthWaiter {
     private LabException timedOut(LabStatus probe) {
         var why = probe.reports().stream().map(this::explain).collect(Collectors.joining(System.lineSeparator()));
         return LabException.unhealthy(
-                ("the cluster is not healthy after %d s:%n%s%s%n" + "Try `labctl status`, `labctl doctor`.")
+                "the cluster is not healthy after %d s:%n%s%s%nTry `labctl status`, `labctl doctor`."
                         .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
     }
 

@@ -25,8 +25,8 @@ public final class MetricsEndpoint {
             .build();
 
     /** Counters whose etcd names lack the {@code _total} suffix that the library adds. */
-    private static final Pattern UNSUFFIXED = Pattern.compile(
-            "\\b(etcd_server_(?:health_success|health_failures|learner_promote_successes))" + "_total\\b");
+    private static final Pattern UNSUFFIXED =
+            Pattern.compile("\\b(etcd_server_(?:health_success|health_failures|learner_promote_successes))_total\\b");
 
     private final PrometheusRegistry registry;
 

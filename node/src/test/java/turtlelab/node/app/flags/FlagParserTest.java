@@ -39,9 +39,9 @@ final class FlagParserTest {
                 "---name|bad flag syntax: ---name",
                 "--=x|bad flag syntax: --=x",
                 "--election-timeout|flag needs an argument: -election-timeout",
-                "--election-timeout=abc|" + "invalid value \"abc\" for flag -election-timeout: parse error",
+                "--election-timeout=abc|invalid value \"abc\" for flag -election-timeout: parse error",
                 "--snapshot-count=-1|invalid value \"-1\" for flag -snapshot-count: parse error",
-                "--grpc-keepalive-min-time=5|" + "invalid value \"5\" for flag -grpc-keepalive-min-time: parse error",
+                "--grpc-keepalive-min-time=5|invalid value \"5\" for flag -grpc-keepalive-min-time: parse error",
                 "--enable-v2=maybe|invalid boolean value \"maybe\" for -enable-v2: parse error",
                 "--initial-cluster-state=maybe|"
                         + "invalid value \"maybe\" for flag -initial-cluster-state: invalid value",

@@ -56,7 +56,7 @@ class V2CodeTest {
             case INVALID_FIELD -> "400; invalid value for \\\"recursive\\\"; GET /v2/keys/a?recursive";
             case INVALID_FORM -> "400; invalid URL escape \\\"%zz\\\"; PUT /v2/keys/a value=%zz";
             case VALUE_ON_REFRESH ->
-                "400; A value was provided on a refresh" + "; PUT /v2/keys/a refresh=true&value=1&ttl=9";
+                "400; A value was provided on a refresh; PUT /v2/keys/a refresh=true&value=1&ttl=9";
             case TTL_REQUIRED_ON_REFRESH -> "400; No TTL value set; PUT /v2/keys/a refresh=true";
             case RAFT_INTERNAL -> "500; etcdserver: no leader; " + SET;
             case LEADER_ELECTION -> "503; this member has not seen a leader yet; GET /v2/keys/a";

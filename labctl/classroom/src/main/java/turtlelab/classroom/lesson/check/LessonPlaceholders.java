@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
     private static final Pattern NODE_PLACEHOLDER = Pattern.compile(
-            "(turtle[1-9][0-9]?|leader|follower)" + "(\\.peer|\\.name|\\.id|\\.term|\\.last-index|\\.commit-index|)");
+            "(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|\\.term|\\.last-index|\\.commit-index|)");
     private static final List<String> BUILT_IN = List.of(
             "behind",
             "host",

@@ -17,7 +17,7 @@ class RosterCsvTest {
                 .containsExactly(
                         "seat,name,lesson,step,minutes,attempts,hints,state,lab_seat,"
                                 + "failing_check,finished,lessons,predictions,incidents",
-                        "1,Ada,quorum,2,2,1,1,working,,,," + "\"quorum: step 2, attempts 1, hints 1\",,",
+                        "1,Ada,quorum,2,2,1,1,working,,,,\"quorum: step 2, attempts 1, hints 1\",,",
                         "2,,quorum,1,0,4,1,stuck,,,,\"quorum: step 1, attempts 4, hints 1\",,",
                         "");
     }
