@@ -48,7 +48,7 @@ class DiscoveryServerIT {
 
     private static DiscoveryServer open(Clock time, Duration stale, DiscoveryServer.Faults faults) {
         var tokens = new DiscoveryTokenStore(new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
         return DiscoveryServer.open(address, "", tokens, faults, time);
     }
 

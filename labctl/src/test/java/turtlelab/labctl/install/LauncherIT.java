@@ -78,7 +78,7 @@ class LauncherIT {
     void aDownloadIsReportedByItsFileAndNotByItsSpeed() throws IOException {
         var line = "[INFO] Downloaded from central: https://a.test/b/c-1.jar (2 MB at 1 MB/s)\n";
         var log = Files.writeString(folder.resolve("log"), line);
-        var script = "log=$0; eval \"$(sed -n '/^at()/,/^}/p' \"$1\")\"; at";
+        var script = "log=$0; eval \"$(sed -n '/^current_step()/,/^}/p' \"$1\")\"; current_step";
         var step = ShellCommand.of("sh", "-c", script, "" + log, SCRIPTS + "/with-progress");
         assertThat(new LocalShell(TestTimeouts.ofSeconds(20)).run(step).out()).isEqualTo(", fetching c-1.jar\n");
     }
