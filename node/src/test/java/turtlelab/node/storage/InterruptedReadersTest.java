@@ -96,6 +96,8 @@ class InterruptedReadersTest {
                 } catch (Throwable broken) {
                     failure.compareAndSet(null, broken);
                 }
+                // On one core, a virtual thread that never yields starves the one that is next in line for a monitor.
+                Thread.yield();
             }
         });
     }
