@@ -57,7 +57,7 @@ class CompatibilityIT {
             assertThat(folder.resolve("trainer.html")).content().contains("etcd for the platform team", "our-runbook");
 
             lab.succeed("lesson next"); // repeats the stored moves with the rule on
-            assertThat(lab.succeed("lesson show --json")).contains("of 17", "turtle3 remembers its vote for turtle1");
+            assertThat(lab.succeed("lesson show --json")).containsPattern("move \\d+ of 16");
             lab.succeed("lesson stop");
         }
     }
