@@ -3,7 +3,9 @@ package turtlelab.node.sim.bugs;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.node.sim.NodeBugs;
 import turtlelab.node.sim.NodeStack;
 import turtlelab.node.sim.SeedRunner;
@@ -14,6 +16,7 @@ import turtlelab.node.sim.member.FullMemberStack;
  * A simulator run for mutation testing: tries seeds until one exposes the bug planted in the node's
  * classes. It is not run on its own; SimulationTest covers the unmodified node.
  */
+@Tag(LongTags.MUTATION)
 class MutantSimulation {
     private static final int MAX_SEEDS = 1000;
 
