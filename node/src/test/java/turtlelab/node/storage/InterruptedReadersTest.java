@@ -85,6 +85,7 @@ class InterruptedReadersTest {
         return storage;
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted, so they have to yield.
     private Thread reader(Storage storage, int seed, Thread.Builder builder) {
         var random = new SplittableRandom(seed);
         return builder.start(() -> {
