@@ -6,11 +6,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.common.quorum.Voters;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.concurrent.BackgroundTask;
 import turtlelab.node.base.concurrent.LogBackoff;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.consensus.StateMachine.RoleChange;
+import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.transport.PeerStatus;
 import turtlelab.node.transport.PeerTransport;
@@ -21,14 +26,13 @@ import turtlelab.node.transport.PeerTransport;
  */
 final class LeaderStatusLogger {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderStatusLogger.class);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final int POLLS_BEFORE_WARNING = 30;
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(3);
 
     private final Replica replica;
     private final PeerTransport transport;
     private MemberId leader = MemberId.NONE;
     private long term;
-    private int pollsWithoutLeader;
+    private volatile RoleChange latest = new RoleChange(RaftRole.FOLLOWER, 0, MemberId.NONE);
     private LogBackoff backoff = new LogBackoff();
 
     private LeaderStatusLogger(Replica replica, PeerTransport transport) {
@@ -36,29 +40,30 @@ final class LeaderStatusLogger {
         this.transport = transport;
     }
 
-    static BackgroundTask start(Replica replica, PeerTransport transport) {
-        return BackgroundTask.start("leader-status-log", new LeaderStatusLogger(replica, transport)::run);
+    static BackgroundTask start(LocalReplica replica, PeerTransport transport) {
+        var logger = new LeaderStatusLogger(replica, transport);
+        var task = BackgroundTask.start("leader-status-log", logger::run);
+        replica.onRoleChange(change -> {
+            logger.latest = change;
+            task.wake();
+        });
+        return task;
     }
 
     private void run(BackgroundTask task) throws InterruptedException {
-        while (task.pause(POLL_INTERVAL)) {
-            poll(replica.status());
-        }
-    }
-
-    private void poll(RaftStatus status) {
-        if (!status.hasLeader()) {
-            if (++pollsWithoutLeader % POLLS_BEFORE_WARNING == 0) {
-                warnNoLeader(status, transport.statuses());
+        var warning = Deadline.in(WARNING_INTERVAL, Clock.SYSTEM);
+        while (task.pause(leader.isNone() ? warning.left() : BackgroundTask.UNTIL_WOKEN)) {
+            var now = latest;
+            if (!now.leader().equals(leader) || (!leader.isNone() && now.term() != term)) {
+                logChange(now);
+                leader = now.leader();
+                term = now.term();
+                backoff = new LogBackoff();
+                warning = Deadline.in(WARNING_INTERVAL, Clock.SYSTEM);
+            } else if (leader.isNone() && warning.isOver()) {
+                warnNoLeader(replica.status(), transport.statuses());
+                warning = Deadline.in(WARNING_INTERVAL, Clock.SYSTEM);
             }
-        } else if (pollsWithoutLeader > 0) {
-            pollsWithoutLeader = 0;
-            backoff = new LogBackoff();
-        }
-        if (!status.leader().equals(leader) || (status.hasLeader() && status.term() != term)) {
-            logChange(status);
-            leader = status.leader();
-            term = status.term();
         }
     }
 
@@ -72,13 +77,13 @@ final class LeaderStatusLogger {
         }
     }
 
-    private void logChange(RaftStatus status) {
-        if (!status.hasLeader()) {
-            LOG.warn("lost leader {} at term {}", leader, status.term());
-        } else if (status.leader().equals(status.self())) {
-            LOG.info("{} became leader at term {}", status.self(), status.term());
+    private void logChange(RoleChange now) {
+        if (now.leader().isNone()) {
+            LOG.warn("lost leader {} at term {}", leader, now.term());
+        } else if (now.leader().equals(replica.self())) {
+            LOG.info("{} became leader at term {}", replica.self(), now.term());
         } else {
-            LOG.info("elected leader {} at term {}", status.leader(), status.term());
+            LOG.info("elected leader {} at term {}", now.leader(), now.term());
         }
     }
 

@@ -56,8 +56,10 @@ public record NodeConfig(
      * @param snapshotCount log entries kept for slow followers; one that needs older entries gets a
      *     snapshot
      * @param progressInterval the interval between progress notifications to idle watches
+     * @param slowApply a request that takes longer is logged
      */
-    public record Timing(Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval) {}
+    public record Timing(
+            Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval, Duration slowApply) {}
 
     /** The limits on request size, streams per connection, learners, and client ping rate. */
     public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, int maxLearners, KeepalivePolicy pings) {}
@@ -144,7 +146,8 @@ public record NodeConfig(
                         settings.millis("heartbeat-interval"),
                         settings.millis("election-timeout"),
                         snapshotCount(settings),
-                        progressInterval(settings)),
+                        progressInterval(settings),
+                        settings.duration("warning-apply-duration")),
                 new Limits(
                         clamp(settings.number("max-txn-ops")),
                         clamp(settings.number("max-request-bytes")),

@@ -40,6 +40,7 @@ import turtlelab.node.member.MemberService;
 import turtlelab.node.member.ReplicatedMembers;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.replica.ReplicaSettings;
+import turtlelab.node.replica.StateTooLargeException;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
 import turtlelab.node.transport.LocalPeer;
@@ -111,16 +112,20 @@ record NodeFactory(
                 config.behaviour().timing().election(),
                 config.behaviour().maintenance().quotaBytes(),
                 requestLimits().maxRequestBytes(),
+                config.behaviour().timing().slowApply(),
                 time,
                 shutdown);
         try {
             validator.adopt(storage);
-            HeapAdvice.warnIfTooSmall(storage);
+
             var replica = LocalReplica.open(settings, storage);
             if (security.authenticator().tokens().orElse(null) instanceof SimpleTokens tokens) {
                 replica.onLogin(tokens::register);
             }
             return replica;
+        } catch (StateTooLargeException e) {
+            storage.close();
+            throw new IOException(e.getMessage(), e);
         } catch (IOException | RuntimeException e) {
             storage.close();
             throw e;

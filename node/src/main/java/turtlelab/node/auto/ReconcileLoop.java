@@ -21,14 +21,15 @@ import turtlelab.common.membership.auto.ReconcilePolicy;
 import turtlelab.common.membership.auto.ReconcileStep;
 import turtlelab.common.membership.auto.Reconciler;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.base.concurrent.BackgroundTask;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Replica;
 
 /**
  * The leader's loop for automatic clustering: it repeatedly observes, decides, and takes one step.
- * It is level-triggered, so no event can be missed, and its state lasts for one term. It is woken
- * only on becoming leader, so that a dead leader's work does not wait for the next poll. Runs on
+ * It is level-triggered, so no event can be missed, and its state lasts for one term. A follower sleeps
+ * until it becomes leader. The leader polls, because a member's silence is no event. Runs on
  * its own thread, {@code auto-reconciler}.
  */
 public final class ReconcileLoop implements AutoCloseable {
@@ -96,6 +97,9 @@ public final class ReconcileLoop implements AutoCloseable {
                 wakeup.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
                 wakeup.drainPermits();
                 pause = reconcile() ? STEP_DELAY : context.pollInterval();
+                if (leaderTerm == 0) {
+                    pause = BackgroundTask.UNTIL_WOKEN;
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -15,4 +15,14 @@ public final class HeapLimit {
     public static long part(int parts, long cap) {
         return Math.min(BYTES / parts, cap);
     }
+
+    /** Whether the reachable objects clearly exceed a size. It collects garbage if that is in doubt. */
+    public static boolean isLiveDataAbove(long bytes) {
+        var runtime = Runtime.getRuntime();
+        if (runtime.totalMemory() - runtime.freeMemory() <= bytes + BYTES / 16) {
+            return false;
+        }
+        runtime.gc();
+        return runtime.totalMemory() - runtime.freeMemory() > bytes;
+    }
 }

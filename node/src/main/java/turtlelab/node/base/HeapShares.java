@@ -59,6 +59,18 @@ public final class HeapShares {
 
     public static final long WATCHES = part(2);
 
+    /** Watch events that wait in the queues of slow streams. */
+    public static final long QUEUED_EVENTS = part(1);
+
+    /** The events of a larger revision are never in memory together. */
+    public static final long MAX_REVISION = Math.min(part(1) / 2, 16 << 20);
+
+    /** Responses that streams have handed to their connections, on the heap or in direct memory. */
+    public static final long SEND_BUFFERS = part(2);
+
+    /** The pieces of responses that are being sent from the store. */
+    public static final long RESPONSE_PIECES = part(1);
+
     /** Each has a connection of its own. Like the page cache, they have no part to themselves. */
     public static final long V2_WATCHES = part(8);
 
@@ -68,9 +80,17 @@ public final class HeapShares {
     /** Uncommitted state changes; writing them takes twice as much again. */
     public static final long UNCOMMITTED = Math.min(part(1), 8 << 20);
 
+    /** An idle connection takes 5 to 12 kB. The limit applies to HTTP/1 and to gRPC separately. */
+    public static final long MAX_CONNECTIONS = HeapLimit.bytes() / (24 << 10);
+
     private static final int PARTS = 32;
 
     private HeapShares() {}
+
+    /** The budget for open streams. It borrows what the data leaves unused, and shrinks to two parts as that grows. */
+    public static long forStreams(long dataBytes) {
+        return Math.max(part(2), part(12) - dataBytes / 16 * 10);
+    }
 
     private static long part(int parts) {
         return HeapLimit.bytes() / PARTS * parts;

@@ -49,6 +49,9 @@ public enum EtcdError {
     ACCOUNTS_FULL(
             RESOURCE_EXHAUSTED,
             "no memory for more users, roles or permissions; delete some, or raise the heap (TURTLED_HEAP)"),
+    TOO_MANY_STREAMS(
+            RESOURCE_EXHAUSTED,
+            "too many requests: too many open streams; close some, or raise the heap (TURTLED_HEAP)"),
     TOO_MANY_ALARMS(RESOURCE_EXHAUSTED, "too many alarms; disarm some"),
 
     MEMBER_EXISTS(FAILED_PRECONDITION, "member ID already exist"),
@@ -101,6 +104,7 @@ public enum EtcdError {
     NOBODY_ELECTED(UNKNOWN.toStatus().withDescription("election: no leader")),
     NO_LEADER_FIELD(UNKNOWN.toStatus().withDescription("\"leader\" field must be provided")),
 
+    RESPONSE_COMPACTED(UNAVAILABLE, "a response was compacted while it was sent; retry the request"),
     AUTH_BEGUN(UNAVAILABLE, "authentication was enabled; retry the request"),
     CHANGE_IN_PROGRESS(UNAVAILABLE, "another membership change is in progress"),
     TRANSFER_TIMED_OUT(UNAVAILABLE, "request timed out, leader transfer took too long"),

@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import turtlelab.api.CompactionRequest;
 import turtlelab.api.CompactionResponse;
 import turtlelab.api.DeleteRangeRequest;
@@ -19,6 +20,7 @@ import turtlelab.api.ResponseHeader;
 import turtlelab.api.TxnRequest;
 import turtlelab.api.TxnResponse;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.replica.NonBlockingRead;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;
@@ -47,13 +49,13 @@ final class KvCalls {
     private final Executor readers;
     private final ResponseMemoryPool responseBudget;
 
-    KvCalls(AuthGuard guard, RequestLimits limits, Executor readers) {
+    KvCalls(AuthGuard guard, RequestLimits limits, Executor readers, ResponseMemoryPool responseBudget) {
         this.guard = guard;
         this.replica = guard.replica();
         this.headers = new ResponseHeaders(replica);
         this.limits = limits;
         this.readers = readers;
-        this.responseBudget = new ResponseMemoryPool(limits.responseBytes(), limits.waitTimeout());
+        this.responseBudget = responseBudget;
     }
 
     CompletableFuture<RpcResult<PutResponse>> put(PutRequest request, AuthInfo auth) {
@@ -169,12 +171,22 @@ final class KvCalls {
         var required = new RequiredPermission.Keys(operation);
         Function<ResponseMemoryPool.Share, RpcResult<A>> read =
                 budget -> guard.authorizedRead(auth, required, () -> unguarded.apply(budget));
+        var stopTimer = replica.startReadTimer(operation);
         var readIndex = serializable ? CompletableFuture.completedFuture(LOCAL_READ) : replica.readIndex();
-        return withBudget(share -> on(
-                        OperationCost.isLight(operation),
-                        readIndex,
-                        at -> at.confirmed() ? read.apply(share) : RpcResult.<A>failed(EtcdError.of(at)))
-                .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read)));
+        return withBudget(share -> readIndex
+                .thenCompose(at -> readAt(at, operation, () -> read.apply(share)))
+                .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read))
+                .whenComplete((_, _) -> stopTimer.run()));
+    }
+
+    private <A> CompletableFuture<RpcResult<A>> readAt(
+            Outcome.ReadIndex at, Operation operation, Supplier<RpcResult<A>> read) {
+        if (!at.confirmed()) {
+            return completed(RpcResult.failed(EtcdError.of(at)));
+        }
+        return OperationCost.isLight(operation)
+                ? NonBlockingRead.runOrHandOff(read, readers)
+                : CompletableFuture.supplyAsync(read, readers);
     }
 
     /** Retries a read each time more response memory is granted. */

@@ -1,6 +1,7 @@
 package turtlelab.node.grpc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,19 @@ public final class ResponseMemoryPool {
     /** Returns an empty share for one call. */
     public Share share() {
         return new Share();
+    }
+
+    /** Counts a large response that has no reservation yet, such as a list of users, or refuses it. */
+    <A extends Message> RpcResult<A> reserveFor(RpcResult<A> result) {
+        if (result instanceof RpcResult.Ok<A>(var message, var held)
+                && held.equals(MemoryReservation.NONE)
+                && message.getSerializedSize() > FREE_BYTES) {
+            var share = share();
+            return share.tryReserve(message.getSerializedSize())
+                    ? new RpcResult.Ok<>(message, share)
+                    : RpcResult.failed(EtcdError.ANSWERS_CROWDED);
+        }
+        return result;
     }
 
     /** The bytes currently reserved. */

@@ -42,9 +42,13 @@ import turtlelab.node.state.auth.RequiredPermission;
 public final class V3Calls {
     private final AuthGuard guard;
     private final Replica replica;
+    private final RequestLimits limits;
+    private final ResponseMemoryPool responses;
     private final CorruptionFilter corruptionFilter;
 
-    private V3Calls(AuthGuard guard) {
+    public V3Calls(AuthGuard guard, RequestLimits limits) {
+        this.limits = limits;
+        this.responses = new ResponseMemoryPool(limits.responseBytes(), limits.waitTimeout());
         this.guard = guard;
         this.replica = guard.replica();
         this.corruptionFilter = new CorruptionFilter(replica.maintenance().corruptionGate());
@@ -55,33 +59,28 @@ public final class V3Calls {
      *
      * @param readers runs potentially large reads; may reject them when overloaded
      */
-    public static List<Rpc<?, ?>> of(
-            AuthGuard guard,
+    public List<Rpc<?, ?>> of(
             MemberService members,
             Lessor lessor,
             LockQueues queues,
-            RequestLimits limits,
             Executor readers,
             RequiredPermission toListMembers,
             ServerInfo info) {
-        var table = new V3Calls(guard);
         return Stream.of(
-                        table.kv(new KvCalls(guard, limits, readers)),
-                        table.cluster(new ClusterCalls(guard, members), toListMembers),
-                        table.lease(new LeaseCalls(guard, lessor, readers)),
-                        table.lock(new LockCalls(guard, queues)),
-                        table.election(new ElectionCalls(guard, queues)),
-                        table.maintenance(new MaintenanceCalls(guard.replica(), info)))
+                        kv(new KvCalls(guard, limits, readers, responses)),
+                        cluster(new ClusterCalls(guard, members), toListMembers),
+                        lease(new LeaseCalls(guard, lessor, readers)),
+                        lock(new LockCalls(guard, queues)),
+                        election(new ElectionCalls(guard, queues)),
+                        maintenance(new MaintenanceCalls(guard.replica(), info)))
                 .<Rpc<?, ?>>flatMap(Function.identity())
                 .toList();
     }
 
     /** The calls of the Auth service. */
-    public static List<Rpc<?, ?>> ofAccounts(AuthGuard guard, AccountCalls calls) {
-        var table = new V3Calls(guard);
+    public List<Rpc<?, ?>> ofAccounts(AccountCalls calls) {
         var reads = new AccountReads(guard);
-        return Stream.concat(table.users(calls, reads), table.roles(calls, reads))
-                .toList();
+        return Stream.concat(users(calls, reads), roles(calls, reads)).toList();
     }
 
     private Stream<Rpc<?, ?>> users(AccountCalls calls, AccountReads reads) {
@@ -175,7 +174,11 @@ public final class V3Calls {
     private <Q extends Message, A extends Message> Rpc<Q, A> rpc(
             MethodDescriptor<Q, A> method, String path, AuthenticatedCall<Q, A> call) {
         var handler = unlessLearner(exposesData(path) ? corruptionFilter.wrapUnary(call) : call);
-        return new Rpc<>(method, path, (request, headers) -> guard.call(handler, request, headers), new CallCounter());
+        return new Rpc<>(
+                method,
+                path,
+                (request, headers) -> guard.call(handler, request, headers).thenApply(responses::reserveFor),
+                new CallCounter());
     }
 
     private <Q, A> AuthenticatedCall<Q, A> require(

@@ -9,6 +9,7 @@ import turtlelab.api.LeaseGrpc;
 import turtlelab.api.LockGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.WatchRequest;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AuthGuard;
@@ -17,6 +18,7 @@ import turtlelab.node.grpc.lock.ElectionCalls;
 import turtlelab.node.grpc.lock.LockCalls;
 import turtlelab.node.grpc.maintenance.SnapshotStream;
 import turtlelab.node.grpc.stream.CorruptionFilter;
+import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
@@ -57,6 +59,7 @@ public final class V3Streams {
     public List<StreamingRpc<?, ?>> of(
             WatchHub watchHub, RequestLimits limits, List<Rpc<?, ?>> unary, ServerInfo info) {
         var snapshot = SnapshotStream.server(replica, info);
+        var loader = new PieceLoader(HeapShares.RESPONSE_PIECES);
         var elections = new ElectionCalls(guard, queues);
         return List.of(
                 // No corruption filter: keepalives expose no local data, and waiting for the hash
@@ -67,8 +70,11 @@ public final class V3Streams {
                         guarded(new KeepAliveServer(guard, lessor))),
                 rpc(LockGrpc.getLockMethod(), "/lock/lock", new LockCalls(guard, queues).lock()),
                 rpc(ElectionGrpc.getCampaignMethod(), "/election/campaign", elections.campaign()),
-                rpc(ElectionGrpc.getObserveMethod(), "/election/observe", guard.failOnAuthEnable(elections.observe())),
-                watch(new WatchCalls(guard, watchHub, limits.maxRequestBytes())),
+                rpc(
+                        ElectionGrpc.getObserveMethod(),
+                        "/election/observe",
+                        guard.failOnAuthEnable(elections.observe(loader))),
+                watch(new WatchCalls(guard, watchHub, loader, limits.maxRequestBytes())),
                 StreamingRpc.of(
                         KVGrpc.getRangeStreamMethod(), "/kv/rangestream", leader.wrap(RangeStream.server(unary))),
                 // Learners serve it too, and it needs no leader.
@@ -85,6 +91,7 @@ public final class V3Streams {
                 "/watch",
                 guarded(corruptionFilter.wrap(guard.failOnAuthEnable(calls::open))),
                 WatchReply::toMessage,
+                WatchReply::size,
                 new CallCounter());
     }
 

@@ -147,14 +147,16 @@ public final class ClientPort implements AutoCloseable {
         var reads = workers("read-", MAX_WAITING_READS, opening);
         var hashing = workers("password-", MAX_WAITING_PASSWORDS, opening);
         var queues = opening.add(LockQueues.start(services.replica(), services.lessor()));
-        var calls = new ArrayList<>(V3Calls.of(
-                guard, services.members(), services.lessor(), queues, limits, reads, toList, services.info()));
-        calls.addAll(V3Calls.ofAccounts(
-                guard, new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
+        var table = new V3Calls(guard, limits);
+        var calls = new ArrayList<>(
+                table.of(services.members(), services.lessor(), queues, reads, toList, services.info()));
+        calls.addAll(table.ofAccounts(
+                new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
         return new V3Api(
                 calls,
                 new V3Streams(guard, services.lessor(), queues, leader, corruption)
-                        .of(services.watchHub(), limits, calls, services.info()));
+                        .of(services.watchHub(), limits, calls, services.info()),
+                () -> services.replica().state().memory().data().heapBytes());
     }
 
     /** The bound addresses, in the order of the settings. */

@@ -8,8 +8,10 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.listener.admission.ConnectionLimit;
 import turtlelab.node.tls.AcceptedChannel;
 import turtlelab.node.tls.AcceptedConnection;
 
@@ -23,6 +25,7 @@ public final class NettyHandoff extends AbstractServerChannel implements Connect
     private final Consumer<Channel> onConnect;
     private volatile @Nullable SocketAddress bound;
     private volatile boolean open = true;
+    private final AtomicInteger connections = new AtomicInteger();
 
     /**
      * @param onConnect called for each connection after its handlers are added, before the first
@@ -37,6 +40,7 @@ public final class NettyHandoff extends AbstractServerChannel implements Connect
         if (!isActive()) {
             throw new IOException("the server behind this port is not running");
         }
+        ConnectionLimit.check(connections.get());
         try {
             eventLoop().execute(() -> adopt(connection));
         } catch (RejectedExecutionException e) {
@@ -45,7 +49,10 @@ public final class NettyHandoff extends AbstractServerChannel implements Connect
     }
 
     private void adopt(AcceptedConnection connection) {
-        pipeline().fireChannelRead(AcceptedChannel.of(this, connection, onConnect));
+        var channel = AcceptedChannel.of(this, connection, onConnect);
+        connections.incrementAndGet();
+        var _ = channel.closeFuture().addListener(_ -> connections.decrementAndGet());
+        pipeline().fireChannelRead(channel);
         pipeline().fireChannelReadComplete();
     }
 

@@ -14,7 +14,7 @@ import turtlelab.node.state.Command;
 
 /**
  * The leader's task that sets the cluster version: the lowest until every member has been seen,
- * then this program's. Runs on thread {@code cluster-version}.
+ * then this program's. Runs on thread {@code cluster-version}, which ends once the version is current.
  */
 public final class ClusterVersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterVersionMonitor.class);
@@ -22,7 +22,6 @@ public final class ClusterVersionMonitor {
     static final String CURRENT = ServerInfo.STORED_CLUSTER_VERSION;
     private static final String UNDECIDED = "not_decided";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final Duration INITIAL_INTERVAL = Duration.ofMillis(10);
 
     private final Replica replica;
     private final PeerConnectivity connectivity;
@@ -33,7 +32,12 @@ public final class ClusterVersionMonitor {
     }
 
     public static BackgroundTask start(Replica replica, PeerConnectivity connectivity) {
-        return BackgroundTask.start("cluster-version", new ClusterVersionMonitor(replica, connectivity)::run);
+        var task = BackgroundTask.start("cluster-version", new ClusterVersionMonitor(replica, connectivity)::run);
+        // The first decision takes a v2 index, so it must follow a new node's publication at once, as in etcd.
+        // Otherwise a fast client's first key would take that index.
+        replica.onPublication(task::wake);
+        task.wake();
+        return task;
     }
 
     private void run(BackgroundTask task) throws InterruptedException {
@@ -42,15 +46,12 @@ public final class ClusterVersionMonitor {
             if (next.isPresent()) {
                 set(next.get());
             }
-        } while (task.pause(pollInterval(replica)));
+        } while (!replica.state().clusterVersion().equals(CURRENT) && task.pause(pollInterval(replica)));
     }
 
-    /**
-     * The first decision takes a v2 index, so it must follow a new node's publication at once, as
-     * in etcd. Otherwise a fast client's first key would take that index.
-     */
-    static Duration pollInterval(Replica replica) {
-        return replica.state().clusterVersion().equals(UNDECIDED) ? INITIAL_INTERVAL : POLL_INTERVAL;
+    /** Only a leader waits for connections, which publish nothing. A new leader is woken by its first entry. */
+    private static Duration pollInterval(Replica replica) {
+        return replica.status().role() == RaftRole.LEADER ? POLL_INTERVAL : BackgroundTask.UNTIL_WOKEN;
     }
 
     /** What this member should set the version to now; empty for most of the time. */

@@ -1,6 +1,7 @@
 package turtlelab.node.replica;
 
 import java.util.List;
+import java.util.Optional;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.replica.codec.CommandCodec;
 import turtlelab.node.replica.codec.ProposalId;
@@ -10,6 +11,7 @@ import turtlelab.node.state.auth.AccountChange;
 import turtlelab.node.state.lease.LeaseStore;
 import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.state.v2.V2Memory;
+import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
 import turtlelab.node.state.v2.auth.V2AuthView;
 
@@ -41,7 +43,8 @@ record CommandGrowth(Budget budget, long bytes) {
             case Command.WriteInTerm(var operation, var _) -> new CommandGrowth(Budget.V3, bytesOf(operation));
             case Command.GrantLease _ -> new CommandGrowth(Budget.V3, LeaseStore.LEASE_BYTES);
             case Command.Authenticated(var _, var inner) -> of(inner, state);
-            case Command.V2(var change) -> new CommandGrowth(Budget.V2, V2Memory.ofCommand(change));
+            case Command.V2(var change) ->
+                new CommandGrowth(Budget.V2, V2Memory.ofCommand(change, path -> findV2(path, state)));
             case Command.ChangeAccounts(var change) -> adds(change) ? ofAccounts(command) : NONE;
             case Command.V2Auth(var change) -> adds(change, state.v2Auth()) ? ofAccounts(command) : NONE;
             case Command.RaiseAlarm(var alarm) ->
@@ -54,6 +57,12 @@ record CommandGrowth(Budget budget, long bytes) {
                     Command.SetClusterVersion _,
                     Command.DisarmAlarm _ -> NONE;
         };
+    }
+
+    private static Optional<V2Result.Node> findV2(String path, StateView state) {
+        var found = NonBlockingRead.attempt(() -> state.v2().get(path, false, false))
+                .orElse(null);
+        return found instanceof V2Result.Event event ? Optional.of(event.node()) : Optional.empty();
     }
 
     private static long bytesOf(Operation operation) {

@@ -211,8 +211,8 @@ final class CurrentState implements StateView {
         }
 
         @Override
-        public History history(long from, long upTo, Predicate<Bytes> wanted) {
-            return read(now -> now.kv().history(from, upTo, wanted));
+        public HistoryPage history(long first, long last, Predicate<Bytes> wanted) {
+            return read(now -> now.kv().history(first, last, wanted));
         }
 
         @Override

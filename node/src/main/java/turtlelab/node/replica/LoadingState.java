@@ -79,6 +79,7 @@ record LoadingState(
 
     /** Waits for the new state; throws if it cannot be loaded, which also stops the node. */
     ReplicatedState await() {
+        NonBlockingRead.abandonAttempt();
         return next.copy().orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
     }
 

@@ -35,6 +35,7 @@ import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.UnfinishedChange;
@@ -86,7 +87,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.recovered = SnapshotConversions.appliedState(storage.metadata());
         this.applied = recovered;
         this.state = new CurrentState(load(storage));
-        this.applyMetrics = new ApplyMetrics(time);
+        this.applyMetrics = new ApplyMetrics(time, settings.slowApply());
         this.leaderTracker = new LeaderTracker(time.ofCluster());
         this.tracker = new ProposalTracker(settings.self(), leaderTracker, completions);
         this.reads = new ReadIndexBatcher(
@@ -188,6 +189,11 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     @Override
+    public Runnable startReadTimer(Operation read) {
+        return applyMetrics.startReadTimer(read);
+    }
+
+    @Override
     public boolean hasCaughtUp() {
         return reads.wasAnyConfirmed();
     }
@@ -246,7 +252,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         var proposal = ProposalTracker.decode(entry);
         var budget = tracker.budgetOf(proposal.id());
         var command = proposal.command();
-        var result = applyMetrics.timed(() -> state.get().apply(command, entry.term(), budget));
+        var result = applyMetrics.timed(command, () -> state.get().apply(command, entry.term(), budget));
         v2Events.add(result);
         if (command instanceof Command.DisarmAlarm && result instanceof ApplyResult.Alarmed(var alarms)) {
             // As etcd does. A lab's incident timeline reads this line.
@@ -370,7 +376,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     private ReplicatedState load(Storage storage) {
-        var loaded = ReplicatedState.open(storage, limits);
+        var monitor = new LoadMonitor(settings.time(), ReplicatedState.countRows(storage));
+        var loaded = ReplicatedState.open(storage, limits, monitor);
+        monitor.finish();
         loaded.setMembers(SnapshotConversions.members(applied.membership()));
         loaded.publish(applied.index());
         return loaded;

@@ -1,6 +1,7 @@
 package turtlelab.node.replica;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.concurrent.SlowWarning;
 import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.RaftRefusal;
 
@@ -19,6 +21,11 @@ import turtlelab.node.consensus.RaftRefusal;
  */
 final class ReadIndexBatcher {
 
+    /** After this time etcd sends its request again, and warns. */
+    private static final Duration SLOW_ROUND = Duration.ofMillis(500);
+
+    private final SlowWarning slowWarning;
+    private final SlowWarning timeoutWarning;
     private final LeaderTracker leaderTracker;
     private final CompletionExecutor completions;
     private volatile boolean anyConfirmed;
@@ -51,7 +58,11 @@ final class ReadIndexBatcher {
     private static final class Round {
         private final List<Reader> readers;
 
-        Round(List<Reader> readers) {
+        /** When the round began, or was last reported as slow. */
+        private long since;
+
+        Round(List<Reader> readers, long since) {
+            this.since = since;
             this.readers = readers;
         }
     }
@@ -60,6 +71,12 @@ final class ReadIndexBatcher {
         this.leaderTracker = leaderTracker;
         this.completions = completions;
         this.timeoutNanos = timeoutNanos;
+        this.slowWarning = new SlowWarning(
+                ReadIndexBatcher.class, leaderTracker.time(), "waiting for ReadIndex response took too long, retrying");
+        this.timeoutWarning = new SlowWarning(
+                ReadIndexBatcher.class,
+                leaderTracker.time(),
+                "timed out waiting for read index response (local node might have slow network)");
     }
 
     /** Completes when the local state includes every write acknowledged before this call. */
@@ -123,6 +140,7 @@ final class ReadIndexBatcher {
         synchronized (this) {
             var round = inFlight;
             if (round != null) {
+                warnIfSlow(round);
                 moveExpired(round.readers, now, late);
                 if (round.readers.isEmpty()) {
                     inFlight = null;
@@ -135,6 +153,10 @@ final class ReadIndexBatcher {
         }
         var known = leaderTracker.consensusWithLeader() != null;
         Optional<RaftRefusal> why = known ? Optional.empty() : Optional.of(RaftRefusal.NO_LEADER);
+        if (!late.isEmpty()) {
+            timeoutWarning.report(
+                    () -> known ? "the read was not confirmed and applied in time" : "there is no leader");
+        }
         slow.add(late.size());
         complete(late, new Outcome.ReadIndex(why, true));
         startRound();
@@ -174,7 +196,7 @@ final class ReadIndexBatcher {
             if (inFlight != null || queued.isEmpty()) {
                 return;
             }
-            round = new Round(queued);
+            round = new Round(queued, leaderTracker.time().nanos());
             inFlight = round;
             queued = new ArrayList<>();
         }
@@ -199,7 +221,16 @@ final class ReadIndexBatcher {
             return false;
         }
         inFlight = null;
+        warnIfSlow(round);
         return true;
+    }
+
+    private void warnIfSlow(Round round) {
+        long took = leaderTracker.time().nanos() - round.since;
+        if (took > SLOW_ROUND.toNanos()) {
+            round.since += took;
+            slowWarning.report(() -> SlowWarning.describe(took, SLOW_ROUND));
+        }
     }
 
     private void confirm(List<Reader> readers, long index) {

@@ -11,6 +11,7 @@ import turtlelab.node.replica.maintenance.Maintenance;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
+import turtlelab.node.state.mvcc.Operation;
 
 /**
  * One member as the upper layers see it: the single entry point for proposals, ReadIndex and the
@@ -48,6 +49,14 @@ public interface Replica {
 
     /** Waits until local state is at least as new as everything acknowledged before this call. */
     CompletableFuture<Outcome.ReadIndex> readIndex();
+
+    /**
+     * Starts timing a read, and returns what ends it. As in etcd, a slow read counts as a slow apply, with its wait for
+     * the ReadIndex.
+     */
+    default Runnable startReadTimer(Operation read) {
+        return () -> {};
+    }
 
     /** Transfers leadership; completes with empty on success. Leader only. */
     CompletableFuture<Optional<RaftRefusal>> transferLeadership(MemberId to);

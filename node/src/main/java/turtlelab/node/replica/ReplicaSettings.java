@@ -17,6 +17,7 @@ import turtlelab.node.state.mvcc.index.KeyMemory;
  *     in etcd
  * @param quotaBytes how much live data the state file may hold; negative for no limit
  * @param maxCommandBytes larger commands are rejected, but applied if another member proposed them
+ * @param slowApply a request that takes longer is logged
  * @param fatal called when the state file fails
  */
 public record ReplicaSettings(
@@ -25,6 +26,7 @@ public record ReplicaSettings(
         Duration electionTimeout,
         long quotaBytes,
         int maxCommandBytes,
+        Duration slowApply,
         TimeSource time,
         FatalHandler fatal) {
     /** The largest command in bytes, as etcd's default {@code --max-request-bytes}. */
@@ -44,7 +46,9 @@ public record ReplicaSettings(
 
     private static final KeyMemory MAX_KEY_MEMORY = new KeyMemory(HeapShares.DATA, HeapShares.OFF_HEAP_KEYS);
 
-    /** With etcd's default for the size of a command. */
+    private static final Duration DEFAULT_SLOW_APPLY = Duration.ofMillis(100);
+
+    /** Uses etcd's defaults for the size of a command and for a slow request. */
     public ReplicaSettings(
             MemberId self,
             ClusterId cluster,
@@ -52,7 +56,7 @@ public record ReplicaSettings(
             long quotaBytes,
             TimeSource time,
             FatalHandler fatal) {
-        this(self, cluster, electionTimeout, quotaBytes, MAX_COMMAND_BYTES, time, fatal);
+        this(self, cluster, electionTimeout, quotaBytes, MAX_COMMAND_BYTES, DEFAULT_SLOW_APPLY, time, fatal);
     }
 
     /** The largest command that {@code --max-request-bytes} may allow here. */

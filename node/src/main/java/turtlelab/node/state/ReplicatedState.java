@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.node.state.alarm.AlarmStore;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.AccountRows;
@@ -16,8 +17,10 @@ import turtlelab.node.state.lease.LeaseStore;
 import turtlelab.node.state.lease.LeaseView;
 import turtlelab.node.state.mvcc.KvResponse;
 import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.index.KeyMemory;
 import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.auth.V2AuthStore;
 import turtlelab.node.state.v2.auth.V2AuthView;
@@ -33,7 +36,7 @@ import turtlelab.node.storage.Storage;
  * reach the tables immediately or on {@link #save}, which must precede every storage commit.
  */
 public final class ReplicatedState implements StateView {
-    static final String V2_NODES = "v2.nodes";
+    private static final String V2_NODES = "v2.nodes";
 
     private final Storage storage;
     private final LeaseStore leases;
@@ -47,13 +50,15 @@ public final class ReplicatedState implements StateView {
     private final AuthStore accounts;
     private volatile Published published;
 
-    private ReplicatedState(Storage storage, KvStore.Limits limits) {
+    private ReplicatedState(Storage storage, KvStore.Limits limits, LoadListener listener) {
         this.storage = storage;
-        this.leases = new LeaseStore(storage.table(LeaseStore.TABLE));
-        this.kv = KvStore.open(storage, leases, limits);
+        this.leases =
+                new LeaseStore(storage.table(LeaseStore.TABLE), bytes -> listener.addRow(new KeyMemory(bytes, 0)));
+        this.kv = KvStore.open(storage, leases, limits, index -> listener.addRow(index.plusHeap(leases.heapBytes())));
+        var v3Memory = kv.view().memory().plusHeap(leases.heapBytes());
         this.v2Entries = new V2TableStore(storage.table(V2_NODES));
         this.v2Events = new V2TableStore(storage.table("v2.events"));
-        this.v2 = V2Tree.load(v2Entries, v2Events);
+        this.v2 = V2Tree.load(v2Entries, v2Events, bytes -> listener.addRow(v3Memory.plusHeap(bytes)));
         this.v2Auth = new V2AuthStore(new V2TableStore(storage.table("v2.auth")));
         this.members = new MemberRecords(storage.table(MemberRecords.TABLE));
         this.alarms = new AlarmStore(storage.table(AlarmStore.TABLE));
@@ -73,7 +78,19 @@ public final class ReplicatedState implements StateView {
      *     represents the state before the current command
      */
     public static ReplicatedState open(Storage storage, KvStore.Limits limits) {
-        return new ReplicatedState(storage, limits);
+        return open(storage, limits, LoadListener.NONE);
+    }
+
+    /** As {@link #open(Storage, KvStore.Limits)}, and reports each of {@link #countRows} rows. */
+    public static ReplicatedState open(Storage storage, KvStore.Limits limits, LoadListener listener) {
+        return new ReplicatedState(storage, limits, listener);
+    }
+
+    /** The number of leases, key versions and v2 keys in a storage. */
+    public static long countRows(Storage storage) {
+        return Stream.of(LeaseStore.TABLE, KvTables.REVISIONS, V2_NODES)
+                .mapToLong(it -> storage.table(it).count())
+                .sum();
     }
 
     /**

@@ -13,6 +13,6 @@ public record StateMemory(KeyMemory index, long leaseBytes, long v2Bytes, long a
 
     /** What counts against the budget for data; accounts have their own. */
     public KeyMemory data() {
-        return new KeyMemory(index.heapBytes() + leaseBytes + v2Bytes, index.offHeapBytes());
+        return index.plusHeap(leaseBytes + v2Bytes);
     }
 }

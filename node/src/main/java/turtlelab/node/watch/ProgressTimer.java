@@ -34,6 +34,14 @@ final class ProgressTimer {
         }
     }
 
+    /** Forgets a closed stream, which would otherwise stay in memory until it is due. */
+    void remove(WatchStream stream) {
+        if (stream.inTimer) {
+            stream.inTimer = false;
+            streams.remove(stream);
+        }
+    }
+
     /** The time until the next stream is due, capped at the given maximum. */
     long nanosLeft(long max) {
         var next = streams.peek();

@@ -42,9 +42,10 @@ final class UnsyncedWatchers {
         schedule(watch.stream);
     }
 
-    /** Marks a watch as not lagging; it is dropped from its stream's queue lazily. */
+    /** Marks a watch as not lagging. */
     void remove(KvWatch watch) {
         watch.lagging = false;
+        watch.stream.lagging.remove(watch);
         watch.stream.laggingCount--;
         lagging--;
     }
@@ -89,10 +90,7 @@ final class UnsyncedWatchers {
             streams.add(stream);
             for (int left = stream.lagging.size(); left > 0 && visited < WATCHES_PER_STEP; left--) {
                 visited++;
-                var watch = stream.lagging.remove();
-                if (!watch.lagging) {
-                    continue;
-                }
+                var watch = stream.lagging.removeFirst();
                 if (taken.isEmpty() || watch.next >= taken.getFirst().next) {
                     taken.add(watch);
                 } else {
@@ -107,20 +105,17 @@ final class UnsyncedWatchers {
     private void read(List<KvWatch> watches, long syncedTo) {
         var index = new WatchIndex();
         watches.forEach(index::add);
-        var history = kv.history(watches.getFirst().next, syncedTo, index::isWatched);
-        if (!history.isCompacted()) {
-            var full = new HashSet<KvWatch>();
-            matcher.deliver(history, index, (watch, batch) -> {
-                if (watch.stream.hasCapacity()) {
-                    watch.send(batch);
-                } else {
-                    full.add(watch);
-                }
-            });
-            for (var watch : watches) {
-                if (!full.contains(watch)) {
-                    watch.next = Math.max(watch.next, history.upTo() + 1);
-                }
+        var full = new HashSet<KvWatch>();
+        var reached = matcher.deliver(watches.getFirst().next, syncedTo, index, (watch, batch) -> {
+            if (watch.stream.hasCapacityFor(batch)) {
+                watch.send(batch);
+            } else {
+                full.add(watch);
+            }
+        });
+        for (var watch : watches) {
+            if (reached.isPresent() && !full.contains(watch)) {
+                watch.next = Math.max(watch.next, reached.getAsLong() + 1);
             }
         }
         watches.forEach(index::remove);

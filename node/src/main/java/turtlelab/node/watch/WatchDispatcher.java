@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import turtlelab.node.state.mvcc.KvView;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 
 /**
  * A dispatcher that creates and cancels this member's watches and sends them their events. It has
@@ -33,14 +34,13 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
      * Creates a dispatcher without streams.
      *
      * @param events the counters for all streams
-     * @param maxBytes the memory budget for watches
      */
-    WatchDispatcher(KvView kv, ProgressTimer timer, WatchEventCounts events, long maxBytes) {
-        this.maxBytes = maxBytes;
+    WatchDispatcher(KvView kv, ProgressTimer timer, WatchEventCounts events, WatchLimits limits) {
+        this.maxBytes = limits.watchBytes();
         this.kv = kv;
         this.timer = timer;
         this.events = events;
-        this.matcher = new EventMatcher(kv);
+        this.matcher = new EventMatcher(kv, limits.revisionBytes());
         this.unsynced = new UnsyncedWatchers(kv, matcher);
         this.syncedTo = kv.revision();
     }
@@ -77,12 +77,11 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         if (syncedTo >= newest) {
             return;
         }
-        var history = kv.history(syncedTo + 1, newest, index::isWatched);
-        if (history.isCompacted()) {
-            skipTo(kv.compactedRevision());
+        var reached = matcher.deliver(syncedTo + 1, newest, index, this::send);
+        if (reached.isPresent()) {
+            syncedTo = reached.getAsLong();
         } else {
-            matcher.deliver(history, index, this::send);
-            syncedTo = history.upTo();
+            skipTo(kv.compactedRevision());
         }
     }
 
@@ -215,6 +214,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         updateIds(stream.compacted, CompactedIds::clear);
         stream.discard();
         stream.progressWatches = 0;
+        timer.remove(stream);
         streams.remove(stream);
     }
 
@@ -240,11 +240,11 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     }
 
     private void send(KvWatch watch, EventBatch batch) {
-        if (watch.stream.hasCapacity()) {
+        if (watch.stream.hasCapacityFor(batch)) {
             watch.send(batch);
         } else {
             index.remove(watch);
-            watch.next = batch.events().getFirst().kv().modRevision();
+            watch.next = PackedRevision.mainOf(batch.span().first());
             unsynced.add(watch);
         }
     }

@@ -3,7 +3,6 @@ package turtlelab.node.watch;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.replica.Replica;
@@ -32,7 +31,7 @@ public final class WatchHub implements AutoCloseable {
 
     private WatchHub(Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
         this.timer = new ProgressTimer(time, progressInterval);
-        this.dispatcher = new WatchDispatcher(replica.state().kv(), timer, events, HeapShares.WATCHES);
+        this.dispatcher = new WatchDispatcher(replica.state().kv(), timer, events, WatchLimits.OF_HEAP);
         this.fatal = fatal;
         this.thread = Thread.ofPlatform().daemon().name("watch").unstarted(this::run);
     }
@@ -58,7 +57,8 @@ public final class WatchHub implements AutoCloseable {
                     scheduled.add(stream);
                     wakeup.signal();
                 },
-                events);
+                events,
+                WatchLimits.OF_HEAP);
     }
 
     /** As of the last round. */

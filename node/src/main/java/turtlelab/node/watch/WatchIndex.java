@@ -1,10 +1,12 @@
 package turtlelab.node.watch;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvView;
 
 /**
  * An index from keys to watches: single keys in a hash map, ranges in an interval tree. Watches of
@@ -47,6 +49,18 @@ final class WatchIndex {
 
     boolean isWatched(Bytes key) {
         return keys.containsKey(key) || ranges.covers(key);
+    }
+
+    /** Whether any watch of an event's key asks for previous values. */
+    boolean wantsPrevious(KvView.Event event) {
+        var groups = new ArrayList<WatcherGroup>(1);
+        find(event.kv().key(), groups::add);
+        for (var group : groups) {
+            if (group.wantsPrevious()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     int size() {

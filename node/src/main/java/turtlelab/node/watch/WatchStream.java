@@ -2,8 +2,10 @@ package turtlelab.node.watch;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -14,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * else belongs to the watch thread.
  *
  * <p>Responses go straight to the client while it is ready, otherwise into a bounded queue. When
- * that is full a watch lags, and reads its events from the history later. So a slow client costs
- * bounded memory.
+ * that is full, or the queues of all streams are, a watch lags and reads its events from the history later. So slow
+ * clients cost bounded memory.
  */
 public final class WatchStream {
     private static final int MAX_WAITING = 4096;
@@ -24,6 +26,7 @@ public final class WatchStream {
     private final WatchClient client;
     private final Consumer<WatchStream> owner;
     private final WatchEventCounts events;
+    private final WatchLimits limits;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Queue<WatchStreamRequest> mailbox = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
@@ -31,7 +34,7 @@ public final class WatchStream {
     // Watch thread only.
     final Map<Long, KvWatch> watches = new HashMap<>();
     final CompactedIds compacted = new CompactedIds();
-    final ArrayDeque<KvWatch> lagging = new ArrayDeque<>();
+    final SequencedSet<KvWatch> lagging = new LinkedHashSet<>();
     int laggingCount;
     boolean inSyncQueue;
     int progressWatches;
@@ -52,7 +55,8 @@ public final class WatchStream {
      * @param owner notified, on any thread, when the stream needs processing
      * @param events the counters for all streams
      */
-    WatchStream(WatchClient client, Consumer<WatchStream> owner, WatchEventCounts events) {
+    WatchStream(WatchClient client, Consumer<WatchStream> owner, WatchEventCounts events, WatchLimits limits) {
+        this.limits = limits;
         this.client = client;
         this.owner = owner;
         this.events = events;
@@ -94,9 +98,21 @@ public final class WatchStream {
         return request;
     }
 
-    /** Whether another response can be queued; if not, a watch must lag. */
-    boolean hasCapacity() {
-        return waiting.size() < MAX_WAITING && waitingBytes < MAX_WAITING_BYTES;
+    /** Whether a batch can be sent or queued; if not, its watch must lag. */
+    boolean hasCapacityFor(EventBatch batch) {
+        return isWritable() || canQueue(batch.estimatedSize());
+    }
+
+    private boolean canQueue(long bytes) {
+        return waiting.size() < MAX_WAITING
+                && waitingBytes < MAX_WAITING_BYTES
+                && events.waitingBytes().sum() + bytes <= limits.queuedBytes();
+    }
+
+    private void countWaiting(WatchStreamResponse response, long sign) {
+        waitingBytes += sign * response.estimatedSize();
+        events.waitingBytes().add(sign * response.estimatedSize());
+        events.waiting().add(sign * response.events());
     }
 
     /** Whether the queue is empty and the client is ready. */
@@ -110,8 +126,7 @@ public final class WatchStream {
             send(response);
         } else {
             waiting.add(response);
-            waitingBytes += response.estimatedSize();
-            events.waiting().add(response.events());
+            countWaiting(response, 1);
         }
     }
 
@@ -122,11 +137,10 @@ public final class WatchStream {
     void flush() {
         while (!waiting.isEmpty() && client.isReady()) {
             var response = waiting.remove();
-            waitingBytes -= response.estimatedSize();
-            events.waiting().add(-response.events());
+            countWaiting(response, -1);
             send(response);
         }
-        if (handledRequests > 0 && hasCapacity()) {
+        if (handledRequests > 0 && (waiting.isEmpty() || canQueue(0))) {
             client.requestMore(handledRequests);
             handledRequests = 0;
         }
@@ -139,7 +153,7 @@ public final class WatchStream {
 
     /** Drops the queued responses of a closed stream. */
     void discard() {
-        waiting.forEach(response -> events.waiting().add(-response.events()));
+        waiting.forEach(response -> countWaiting(response, -1));
         waiting.clear();
         lagging.clear();
     }

@@ -2,6 +2,7 @@ package turtlelab.node.watch;
 
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvView;
 
 /** A client's request on a watch stream. */
 public sealed interface WatchStreamRequest {
@@ -37,5 +38,10 @@ public sealed interface WatchStreamRequest {
     record Options(boolean puts, boolean deletions, boolean previous, boolean fragment, boolean progress) {
         /** All events, without previous values. */
         public static final Options ALL = new Options(true, true, false, false, false);
+
+        /** Whether an event passes the filters. */
+        boolean accepts(KvView.Event event) {
+            return event.isDeletion() ? deletions : puts;
+        }
     }
 }

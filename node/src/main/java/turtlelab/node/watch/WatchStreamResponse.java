@@ -1,7 +1,6 @@
 package turtlelab.node.watch;
 
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.mvcc.KvView.Event;
 
 /** A response on a watch stream. {@code revision} is the store's at that time. */
 public sealed interface WatchStreamResponse {
@@ -29,6 +28,9 @@ public sealed interface WatchStreamResponse {
     /** In place of an id: every watch of the stream. */
     long ALL = -1;
 
+    /** The memory of a queued response without its events. */
+    long QUEUED_BYTES = 48;
+
     /** Why a watch was not created. */
     enum Reason {
         DUPLICATE_ID,
@@ -39,18 +41,11 @@ public sealed interface WatchStreamResponse {
 
     /** The number of events in this response. */
     default int events() {
-        return this instanceof Events(var _, var batch, var _) ? batch.events().size() : 0;
+        return this instanceof Events(var _, var batch, var _) ? batch.count() : 0;
     }
 
-    /** The estimated bytes that this response retains. */
+    /** The estimated bytes that this response retains in a queue. */
     default long estimatedSize() {
-        if (!(this instanceof Events(var _, var batch, var _))) {
-            return 0;
-        }
-        long estimatedSize = 0;
-        for (Event event : batch.events()) {
-            estimatedSize += event.estimatedSize();
-        }
-        return estimatedSize;
+        return this instanceof Events(var _, var batch, var _) ? QUEUED_BYTES + batch.estimatedSize() : QUEUED_BYTES;
     }
 }

@@ -1,26 +1,22 @@
 package turtlelab.node.watch;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.mvcc.KeyRange;
-import turtlelab.node.state.mvcc.KvView.Event;
 
-/** A list of an index's watches on one range, with the range's pending events. */
+/** A list of an index's watches on one range. */
 final class WatcherGroup {
     final KeyRange range;
 
-    /** Collected by an {@link EventMatcher}; empty between two deliveries. */
-    final List<Event> pending = new ArrayList<>(1);
-
     private @Nullable KvWatch first;
+    private int watchesWithPrevious;
 
     WatcherGroup(KeyRange range) {
         this.range = range;
     }
 
     void add(KvWatch watch) {
+        watchesWithPrevious += watch.options.previous() ? 1 : 0;
         watch.group = this;
         watch.prevInGroup = null;
         watch.nextInGroup = first;
@@ -42,6 +38,11 @@ final class WatcherGroup {
         watch.prevInGroup = null;
         watch.nextInGroup = null;
         watch.group = null;
+        watchesWithPrevious -= watch.options.previous() ? 1 : 0;
+    }
+
+    boolean wantsPrevious() {
+        return watchesWithPrevious > 0;
     }
 
     boolean isEmpty() {

@@ -46,7 +46,11 @@ final class NodeConfigTest {
         assertThat(config.bootstrap().existing()).isFalse();
         assertThat(config.behaviour().timing())
                 .isEqualTo(new NodeConfig.Timing(
-                        Duration.ofMillis(100), Duration.ofSeconds(1), 100_000, Duration.ofMinutes(10)));
+                        Duration.ofMillis(100),
+                        Duration.ofSeconds(1),
+                        100_000,
+                        Duration.ofMinutes(10),
+                        Duration.ofMillis(100)));
         assertThat(config.behaviour().limits())
                 .isEqualTo(new NodeConfig.Limits(128, 1_572_864, Integer.MAX_VALUE, 1, KeepalivePolicy.STANDARD));
         assertThat(config.behaviour().enableV2()).isTrue();

@@ -13,7 +13,7 @@ import turtlelab.node.storage.Storage;
 class LeaseDeadlinesTest {
     private static final Duration TICK = Duration.ofMillis(100);
 
-    private final LeaseStore leases = new LeaseStore(Storage.inMemory().table("leases"));
+    private final LeaseStore leases = new LeaseStore(Storage.inMemory().table("leases"), _ -> {});
     private final ManualNodeTime time = new ManualNodeTime();
     private final LeaseDeadlines leaseDeadlines = new LeaseDeadlines(time);
 
@@ -61,7 +61,7 @@ class LeaseDeadlinesTest {
     void leasesOfAReplacedStateAreTrackedFromScratch() {
         leases.grant(1, 5);
         leaseDeadlines.track(leases);
-        var image = new LeaseStore(Storage.inMemory().table("leases"));
+        var image = new LeaseStore(Storage.inMemory().table("leases"), _ -> {});
         image.grant(2, 5);
         leaseDeadlines.track(image);
         time.advance(Duration.ofSeconds(6));

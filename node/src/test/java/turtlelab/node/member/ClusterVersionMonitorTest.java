@@ -1,6 +1,7 @@
 package turtlelab.node.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.time.Duration;
 import java.util.List;
@@ -40,10 +41,11 @@ final class ClusterVersionMonitorTest {
     }
 
     @Test
-    void theFirstDecisionComesSoonAfterANewNodeIsPublished() {
-        assertThat(ClusterVersionMonitor.pollInterval(replica)).isGreaterThan(Duration.ofMillis(100));
+    void theRunningMonitorDecides() throws InterruptedException {
         replica.execute(new Command.SetClusterVersion("not_decided")).join();
-        assertThat(ClusterVersionMonitor.pollInterval(replica)).isLessThan(Duration.ofMillis(50));
+        try (var _ = ClusterVersionMonitor.start(replica, ALL_CONNECTED)) {
+            eventually("the version is decided", () -> replica.state().clusterVersion(), "3.4.0"::equals);
+        }
     }
 
     @Test

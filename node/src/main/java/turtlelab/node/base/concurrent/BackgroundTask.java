@@ -1,16 +1,20 @@
 package turtlelab.node.base.concurrent;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A node's background task, which runs on its own virtual thread until it is closed or finished.
  */
 public final class BackgroundTask implements AutoCloseable {
+    /** The pause of a task that has nothing to do until it is woken. */
+    public static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Semaphore woken = new Semaphore(0);
+    private volatile boolean closed;
     private final Thread thread;
 
     private BackgroundTask(String name, Body body) {
@@ -37,15 +41,26 @@ public final class BackgroundTask implements AutoCloseable {
         }
     }
 
-    /** Sleeps for this duration; returns false as soon as the task is closed. */
+    /** Sleeps for this duration, or until woken; returns false as soon as the task is closed. */
     public boolean pause(Duration length) throws InterruptedException {
-        return !closed.await(length.toNanos(), TimeUnit.NANOSECONDS);
+        if (!closed && woken.tryAcquire(length.toNanos(), TimeUnit.NANOSECONDS)) {
+            woken.drainPermits();
+        }
+        return !closed;
+    }
+
+    /** Ends the current or the next pause. Any thread; nearly free if the task has not reacted to the last call. */
+    public void wake() {
+        if (woken.availablePermits() == 0) {
+            woken.release();
+        }
     }
 
     /** Stops the task, and waits briefly for a running iteration. */
     @Override
     public void close() throws InterruptedException {
-        closed.countDown();
+        closed = true;
+        woken.release();
         thread.join(STOP_TIMEOUT);
     }
 }

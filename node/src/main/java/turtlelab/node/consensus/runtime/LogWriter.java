@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.base.concurrent.SlowWarning;
 import turtlelab.node.consensus.engine.EngineEvent;
 import turtlelab.node.consensus.engine.LogWorker;
 import turtlelab.node.consensus.raft.log.DiskTask;
@@ -26,13 +24,12 @@ final class LogWriter {
     /** The limit for inline work on the raft thread: a hundredth of etcd's heartbeat interval. */
     static final long QUICK_NANOS = 1_000_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
-
     /** The threshold of etcd's warning. */
     private static final Duration SLOW_SYNC = Duration.ofSeconds(1);
 
     private final LogWorker work;
     private final TimeSource time;
+    private final SlowWarning slowSync;
     private final Consumer<EngineEvent> done;
     private final BatchExecutor<LogWorker.Task> executor;
     private final List<LogWorker.Task> pending = new ArrayList<>();
@@ -50,6 +47,7 @@ final class LogWriter {
             BiConsumer<String, Throwable> failed) {
         this.work = work;
         this.time = time;
+        this.slowSync = new SlowWarning(LogWriter.class, time, "slow fdatasync");
         this.done = done;
         this.executor = new BatchExecutor<>("wal", maxBatch, this::run, failed);
     }
@@ -96,10 +94,7 @@ final class LogWriter {
         long took = time.nanos() - from;
         lastNanos = took;
         if (took > SLOW_SYNC.toNanos()) {
-            LOG.warn(
-                    "slow fdatasync: writing the WAL took {} ms, expected less than {} ms",
-                    TimeUnit.NANOSECONDS.toMillis(took),
-                    SLOW_SYNC.toMillis());
+            slowSync.report(() -> "writing the WAL " + SlowWarning.describe(took, SLOW_SYNC));
         }
     }
 }

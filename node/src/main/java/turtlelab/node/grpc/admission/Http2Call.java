@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
@@ -14,7 +15,8 @@ import java.nio.channels.ClosedChannelException;
 
 /**
  * A call's HTTP/2 stream, for the two responses that gRPC's API cannot give: a rejection before the
- * request is read, and a message that is never in memory as a whole. gRPC sees a cancellation.
+ * request is read, and a message that is never in memory as a whole. After {@link #end},
+ * gRPC sees a cancellation.
  */
 public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext context, int id) {
     private static final ScopedValue<Http2Call> STARTING = ScopedValue.newInstance();
@@ -52,19 +54,32 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
      */
     public ChannelFuture write(byte[] bytes) {
         var written = context.newPromise();
-        context.executor().execute(() -> {
-            var stream = http2.connection().stream(id);
-            if (stream == null || stream.isResetSent()) {
-                var _ = written.setFailure(new ClosedChannelException());
+        context.executor().execute(() -> write(bytes, false, written));
+        return written;
+    }
+
+    /** Does the same for a call whose headers have been handed to gRPC. */
+    public ChannelFuture writeAfterHeaders(byte[] bytes) {
+        var written = context.newPromise();
+        context.executor().execute(() -> write(bytes, true, written));
+        return written;
+    }
+
+    private void write(byte[] bytes, boolean grpcSendsHeaders, ChannelPromise written) {
+        var stream = http2.connection().stream(id);
+        if (stream == null || stream.isResetSent()) {
+            var _ = written.setFailure(new ClosedChannelException());
+            return;
+        }
+        if (!stream.isHeadersSent()) {
+            if (grpcSendsHeaders) { // They are in gRPC's write queue, which this event loop is about to drain.
+                context.executor().execute(() -> write(bytes, true, written));
                 return;
             }
-            if (!stream.isHeadersSent()) {
-                var _ = http2.encoder().writeHeaders(context, id, headers(), 0, false, context.newPromise());
-            }
-            var _ = http2.encoder().writeData(context, id, Unpooled.wrappedBuffer(bytes), 0, false, written);
-            http2.flush(context);
-        });
-        return written;
+            var _ = http2.encoder().writeHeaders(context, id, headers(), 0, false, context.newPromise());
+        }
+        var _ = http2.encoder().writeData(context, id, Unpooled.wrappedBuffer(bytes), 0, false, written);
+        http2.flush(context);
     }
 
     /** Ends the call with a status. Event loop only. */

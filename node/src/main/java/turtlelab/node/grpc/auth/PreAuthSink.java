@@ -2,6 +2,7 @@ package turtlelab.node.grpc.auth;
 
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.SendBuffer;
 import turtlelab.node.replica.Replica;
 
 /**
@@ -16,6 +17,20 @@ record PreAuthSink<A>(ResponseSink<A> delegate, Replica replica) implements Resp
         } else {
             delegate.send(response);
         }
+    }
+
+    @Override
+    public void sendPart(byte[] part, boolean isLast) {
+        if (replica.state().accounts().enabled()) {
+            delegate.fail(EtcdError.AUTH_BEGUN);
+        } else {
+            delegate.sendPart(part, isLast);
+        }
+    }
+
+    @Override
+    public SendBuffer buffer() {
+        return delegate.buffer();
     }
 
     @Override

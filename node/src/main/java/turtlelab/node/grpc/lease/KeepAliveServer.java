@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Metadata;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import turtlelab.api.LeaseKeepAliveRequest;
@@ -16,6 +17,7 @@ import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.LeaseResult;
 import turtlelab.node.lease.Lessor;
+import turtlelab.node.replica.NonBlockingRead;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
@@ -66,7 +68,10 @@ public final class KeepAliveServer implements StreamServer<LeaseKeepAliveRequest
 
         @Override
         public void request(LeaseKeepAliveRequest request) {
-            var refusal = guard.check(auth, new RequiredPermission.OfLease(request.getID()));
+            // While a snapshot is loaded the lease's keys are unknown, and the client should try another member.
+            var refusal = NonBlockingRead.attempt(
+                            () -> guard.check(auth, new RequiredPermission.OfLease(request.getID())))
+                    .orElse(Optional.of(EtcdError.TIMED_OUT));
             if (refusal.isPresent()) {
                 endWith(() -> sink.fail(refusal.get()));
                 return;

@@ -19,6 +19,7 @@ import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.lease.LeaseResult;
 import turtlelab.node.lease.Lessor;
+import turtlelab.node.replica.NonBlockingRead;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.mvcc.KeyRange;
@@ -69,10 +70,19 @@ public final class LeaseCalls {
 
     public CompletableFuture<RpcResult<LeaseTimeToLiveResponse>> timeToLive(
             LeaseTimeToLiveRequest request, AuthInfo auth) {
-        var lease = guard.replica().state().leases().find(request.getID());
-        if (request.getKeys() && lease != null && lease.keyBytes() > MAX_LISTED_KEY_BYTES) {
-            return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.ANSWER_TOO_LARGE));
-        }
+        return NonBlockingRead.runOrHandOff(() -> listsTooManyKeys(request), readers)
+                .thenCompose(isTooLarge -> isTooLarge
+                        ? CompletableFuture.completedFuture(RpcResult.failed(EtcdError.ANSWER_TOO_LARGE))
+                        : askLeader(request, auth));
+    }
+
+    private boolean listsTooManyKeys(LeaseTimeToLiveRequest request) {
+        var lease = request.getKeys() ? guard.replica().state().leases().find(request.getID()) : null;
+        return lease != null && lease.keyBytes() > MAX_LISTED_KEY_BYTES;
+    }
+
+    private CompletableFuture<RpcResult<LeaseTimeToLiveResponse>> askLeader(
+            LeaseTimeToLiveRequest request, AuthInfo auth) {
         return lessor.timeToLive(request.getID(), request.getKeys())
                 .thenApplyAsync(
                         result -> guard.authorizedRead(

@@ -1,13 +1,13 @@
 package turtlelab.node.grpc.lock;
 
 import io.grpc.Metadata;
-import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.stream.ClientWaiter;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
@@ -24,8 +24,6 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
 
     /** Calls of one kind that may wait at once; more are refused as overload. */
     private static final int MAX_CALLS = 10_000;
-
-    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
     private final String name;
     private final AuthGuard guard;
@@ -55,6 +53,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
         private final ResponseSink<A> sink;
         private final AuthInfo auth;
         private final LockWaiter waiter = new LockWaiter();
+        private final ClientWaiter reader = new ClientWaiter();
 
         private Client(ResponseSink<A> sink, AuthInfo auth) {
             this.auth = auth;
@@ -70,15 +69,13 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
             return waiter;
         }
 
-        /** Sends one of several responses, waiting until the client is ready. */
-        void send(A response) throws InterruptedException {
-            if (!sink.isReady()) {
-                while (!sink.isReady()) {
-                    waiter.await(POLL_INTERVAL);
-                }
-                waiter.wake(); // The consumed wakeup may have signalled a key change.
-            }
-            sink.send(response);
+        ResponseSink<A> sink() {
+            return sink;
+        }
+
+        /** The wait for the client to read. */
+        ClientWaiter reader() {
+            return reader;
         }
 
         /** Sends the only response and ends the call. */
@@ -127,12 +124,13 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
 
         @Override
         public void ready() {
-            client.waiter.wake();
+            client.reader.wake();
         }
 
         @Override
         public void closed() {
             client.waiter.cancel();
+            client.reader.close();
         }
 
         private void run(Q request) {

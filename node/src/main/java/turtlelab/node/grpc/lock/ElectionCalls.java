@@ -22,6 +22,7 @@ import turtlelab.node.grpc.ResponseMapper;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lock.BlockingCall.Client;
+import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.concurrency.EnqueueResult;
 import turtlelab.node.lease.concurrency.LockKey;
@@ -55,21 +56,23 @@ public final class ElectionCalls {
     }
 
     /** Streams the current leader and every later change. */
-    public StreamServer<LeaderRequest, LeaderResponse> observe() {
-        return new BlockingCall<>("observe", guard, ElectionCalls::readPermission, this::sendLeaders);
+    public StreamServer<LeaderRequest, LeaderResponse> observe(PieceLoader loader) {
+        return new BlockingCall<>(
+                "observe",
+                guard,
+                ElectionCalls::readPermission,
+                (request, client) -> sendLeaders(request, client, loader));
     }
 
     /** The first leader is read linearizably. Without a quorum, etcd also ends the stream empty. */
-    private void sendLeaders(LeaderRequest request, BlockingCall.Client<LeaderResponse> client)
+    private void sendLeaders(LeaderRequest request, Client<LeaderResponse> client, PieceLoader loader)
             throws InterruptedException {
         if (!guard.replica().readIndex().join().confirmed()) {
             client.end();
             return;
         }
-        queues.observe(
-                bytes(request.getName()),
-                (leader, revision) -> client.send(leaderResponse(leader, revision)),
-                client.waiter());
+        var name = bytes(request.getName());
+        queues.observe(name, new LeaderReporter(queues, name, headers, client, loader), client.waiter());
     }
 
     private void campaign(CampaignRequest request, Client<CampaignResponse> client) throws InterruptedException {

@@ -15,13 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import turtlelab.node.base.HeapLimit;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.admission.AdmissionConfig;
 import turtlelab.node.grpc.admission.AdmissionFlowController;
 import turtlelab.node.grpc.auth.CredentialsInterceptor;
+import turtlelab.node.grpc.stream.OpenStreams;
+import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.listener.ConnectionReceiver;
 import turtlelab.node.listener.EventLoops;
@@ -35,9 +36,6 @@ import turtlelab.node.replica.Replica;
  */
 public final class RpcServer implements AutoCloseable {
 
-    /** The heap budget per streaming call: several times what an idle one uses. */
-    private static final int STREAM_BYTES = 16 * 1024;
-
     /** Large enough for any token. Each connection may hold this much outside any budget. */
     private static final int METADATA_BYTES = 64 * 1024;
 
@@ -45,7 +43,7 @@ public final class RpcServer implements AutoCloseable {
     private static final int MAX_RESETS = 10_000;
 
     private static final int RESETS_SECONDS = 30;
-    private static final long MAX_HEAP = 1L << 40;
+
     private static final int STOP_MILLIS = 150;
 
     /** Time to send the final status to thousands of streams; most servers stop at once. */
@@ -112,7 +110,7 @@ public final class RpcServer implements AutoCloseable {
             builder.keepAliveTime(keepalive.interval().toNanos(), TimeUnit.NANOSECONDS)
                     .keepAliveTimeout(keepalive.timeout().toNanos(), TimeUnit.NANOSECONDS);
         }
-        var streams = new OpenStreams(Math.toIntExact(HeapLimit.part(1, MAX_HEAP) / STREAM_BYTES));
+        var streams = api.openStreams();
         var traffic = new GrpcTraffic();
         builder.addStreamTracerFactory(traffic);
         services(api, replica, streams, traffic).forEach(builder::addService);
@@ -147,7 +145,7 @@ public final class RpcServer implements AutoCloseable {
         Function<String, ServerServiceDefinition.Builder> of =
                 name -> services.computeIfAbsent(name, ServerServiceDefinition::builder);
         api.unary().forEach(call -> add(of.apply(call.service()), call, replica, traffic));
-        api.streaming().forEach(call -> add(of.apply(call.service()), call, streams));
+        api.streaming().forEach(call -> add(of.apply(call.service()), call, streams, api.sendBudget(), traffic));
         return services.values().stream()
                 .map(ServerServiceDefinition.Builder::build)
                 .toList();
@@ -159,8 +157,12 @@ public final class RpcServer implements AutoCloseable {
     }
 
     private static <Q extends Message, A> void add(
-            ServerServiceDefinition.Builder service, StreamingRpc<Q, A> call, OpenStreams streams) {
-        service.addMethod(IncomingMessage.of(call.method()), new StreamHandler<>(call, streams));
+            ServerServiceDefinition.Builder service,
+            StreamingRpc<Q, A> call,
+            OpenStreams streams,
+            SendBudget budget,
+            GrpcTraffic traffic) {
+        service.addMethod(IncomingMessage.of(call.method()), new StreamHandler<>(call, streams, budget, traffic));
     }
 
     @Override

@@ -4,9 +4,9 @@ import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
-import io.grpc.Status;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.OpenStreams;
+import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamingRpc;
 
@@ -15,80 +15,50 @@ import turtlelab.node.grpc.stream.StreamingRpc;
  * connection's event loop, and any thread may send responses.
  */
 final class StreamHandler<Q extends Message, A> implements ServerCallHandler<IncomingMessage<Q>, A> {
+    /** The heap of an open stream, with the smallest send window or a waiting thread. */
+    private static final int STREAM_BYTES = 6 * 1024;
+
     private final StreamingRpc<Q, A> rpc;
     private final OpenStreams open;
+    private final SendBudget budget;
+    private final GrpcTraffic traffic;
 
     /**
      * Creates a handler.
      *
      * @param open the registry of open calls
      */
-    StreamHandler(StreamingRpc<Q, A> rpc, OpenStreams open) {
+    StreamHandler(StreamingRpc<Q, A> rpc, OpenStreams open, SendBudget budget, GrpcTraffic traffic) {
+        this.budget = budget;
+        this.traffic = traffic;
         this.rpc = rpc;
         this.open = open;
     }
 
     @Override
     public ServerCall.Listener<IncomingMessage<Q>> startCall(ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
-        var stream = rpc.open(new GrpcSink<>(call), headers);
+        if (!open.tryReserve(STREAM_BYTES)) {
+            call.close(EtcdError.TOO_MANY_STREAMS.status(), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        var sink = new GrpcSink<>(call, rpc.size(), budget, traffic);
+        var stream = rpc.open(sink, headers);
+        sink.setReadyListener(stream::ready);
         open.add(stream);
         call.request(1);
-        return new CallListener<>(stream, () -> open.remove(stream));
-    }
-
-    /** The sink of a gRPC call. {@link StreamingRpc#open} ensures one calling thread at a time. */
-    private static final class GrpcSink<A> implements ResponseSink<A> {
-        private final ServerCall<?, A> call;
-        private boolean headersSent;
-
-        GrpcSink(ServerCall<?, A> call) {
-            this.call = call;
-        }
-
-        @Override
-        public void send(A response) {
-            if (call.isCancelled()) {
-                return;
-            }
-            if (!headersSent) {
-                headersSent = true;
-                call.sendHeaders(new Metadata());
-            }
-            call.sendMessage(response);
-        }
-
-        @Override
-        public boolean isReady() {
-            return call.isReady();
-        }
-
-        @Override
-        public void requestMore(int requests) {
-            call.request(requests);
-        }
-
-        @Override
-        public void end() {
-            close(Status.OK);
-        }
-
-        @Override
-        public void fail(EtcdError error) {
-            close(error.status());
-        }
-
-        private void close(Status status) {
-            if (!call.isCancelled()) {
-                call.close(status, new Metadata());
-            }
-        }
+        return new CallListener<>(stream, sink, () -> {
+            open.remove(stream);
+            open.release(STREAM_BYTES);
+        });
     }
 
     private static final class CallListener<Q extends Message> extends ServerCall.Listener<IncomingMessage<Q>> {
         private final StreamListener<Q> stream;
+        private final GrpcSink<?> sink;
         private final Runnable unregister;
 
-        CallListener(StreamListener<Q> stream, Runnable unregister) {
+        CallListener(StreamListener<Q> stream, GrpcSink<?> sink, Runnable unregister) {
+            this.sink = sink;
             this.stream = stream;
             this.unregister = unregister;
         }
@@ -108,7 +78,7 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
 
         @Override
         public void onReady() {
-            stream.ready();
+            sink.releaseSentMessages();
         }
 
         @Override

@@ -64,6 +64,7 @@ public final class OpenCall<Q, A> implements StreamListener<Q>, ResponseSink<A> 
         synchronized (this) {
             ended = true;
         }
+        transport.buffer().close();
         counter.end(outcome);
         guarded(server::closed);
     }
@@ -74,6 +75,21 @@ public final class OpenCall<Q, A> implements StreamListener<Q>, ResponseSink<A> 
             counter.send();
             transport.send(response);
         }
+    }
+
+    @Override
+    public synchronized void sendPart(byte[] part, boolean isLast) {
+        if (!ended) {
+            if (isLast) {
+                counter.send();
+            }
+            transport.sendPart(part, isLast);
+        }
+    }
+
+    @Override
+    public SendBuffer buffer() {
+        return transport.buffer();
     }
 
     @Override

@@ -1,10 +1,7 @@
 package turtlelab.node.grpc.stream;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import turtlelab.node.grpc.EtcdError;
 
 /** A call with one request, whose responses a virtual thread sends at the client's pace. */
@@ -15,9 +12,8 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
     protected final ResponseSink<A> sink;
     private final String threadName;
     private final Q emptyRequest;
-    private final Semaphore woken = new Semaphore(0);
+    private final ClientWaiter waiter = new ClientWaiter();
     private boolean started;
-    private volatile boolean closed;
 
     protected PacedStream(ResponseSink<A> sink, String threadName, Q emptyRequest) {
         this.sink = sink;
@@ -44,25 +40,18 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
 
     @Override
     public final void ready() {
-        woken.release();
+        waiter.wake();
     }
 
     @Override
     public final void closed() {
-        closed = true;
-        woken.release();
+        waiter.close();
     }
 
     /** Waits until the client is ready; throws if the call has ended or timed out. */
     protected final void awaitReady() throws ClosedChannelException {
-        while (!closed && !sink.isReady()) {
-            if (!Uninterruptibles.tryAcquireUninterruptibly(woken, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                sink.fail(EtcdError.TIMED_OUT);
-                throw new ClosedChannelException();
-            }
-            woken.drainPermits();
-        }
-        if (closed) {
+        if (!waiter.await(sink::isReady, TIMEOUT)) {
+            sink.fail(EtcdError.TIMED_OUT);
             throw new ClosedChannelException();
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import turtlelab.node.grpc.CallCounter;
 
 /**
@@ -12,18 +13,21 @@ import turtlelab.node.grpc.CallCounter;
  * @param method names, message types, and whether the client may send many requests
  * @param path the JSON gateway's path below {@code /v3}, such as {@code /watch}
  * @param toMessage converts a response to etcd's message, for the gateway
+ * @param size gives a response's encoded size
  */
 public record StreamingRpc<Q extends Message, A>(
         MethodDescriptor<Q, A> method,
         String path,
         StreamServer<Q, A> server,
         Function<A, ? extends Message> toMessage,
+        ToIntFunction<A> size,
         CallCounter counter) {
 
     /** A call whose responses are etcd's protobuf messages. */
     public static <Q extends Message, A extends Message> StreamingRpc<Q, A> of(
             MethodDescriptor<Q, A> method, String path, StreamServer<Q, A> server) {
-        return new StreamingRpc<>(method, path, server, Function.identity(), new CallCounter());
+        return new StreamingRpc<>(
+                method, path, server, Function.identity(), Message::getSerializedSize, new CallCounter());
     }
 
     /** The full service name, such as {@code etcdserverpb.Watch}. */

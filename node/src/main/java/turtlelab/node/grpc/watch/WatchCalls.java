@@ -12,15 +12,14 @@ import turtlelab.api.WatchRequest;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.mvcc.KeyRange;
-import turtlelab.node.watch.WatchClient;
+import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.watch.WatchHub;
-import turtlelab.node.watch.WatchStream;
 import turtlelab.node.watch.WatchStreamRequest;
-import turtlelab.node.watch.WatchStreamResponse;
 
 /** etcd's Watch service: one call is a stream of many watches. */
 public final class WatchCalls {
@@ -32,13 +31,17 @@ public final class WatchCalls {
     private final AuthGuard guard;
     private final WatchHub watchHub;
     private final WatchWriter writer;
+    private final KvView kv;
+    private final PieceLoader loader;
 
     /**
      * Creates the service.
      *
      * @param fragmentBytes the size above which a response is fragmented, if the client allows it
      */
-    public WatchCalls(AuthGuard guard, WatchHub watchHub, int fragmentBytes) {
+    public WatchCalls(AuthGuard guard, WatchHub watchHub, PieceLoader loader, int fragmentBytes) {
+        this.kv = guard.replica().state().kv();
+        this.loader = loader;
         this.guard = guard;
         this.watchHub = watchHub;
         this.writer = new WatchWriter(new ResponseHeaders(guard.replica()), fragmentBytes);
@@ -54,7 +57,7 @@ public final class WatchCalls {
     /** A client begins a stream. */
     public StreamListener<WatchRequest> open(ResponseSink<WatchReply> sink, Metadata headers) {
         sink.requestMore(REQUEST_WINDOW - 1);
-        return new Listener(watchHub.open(new Client(sink)), it -> authorize(it, headers));
+        return new Listener(new WatchSender(sink, writer, kv, loader, watchHub), it -> authorize(it, headers));
     }
 
     /** Checks permission only on creation, as etcd does: a watch outlives a revoked permission. */
@@ -67,43 +70,21 @@ public final class WatchCalls {
                 .orElse(create);
     }
 
-    private final class Client implements WatchClient {
-        private final ResponseSink<WatchReply> sink;
-
-        Client(ResponseSink<WatchReply> sink) {
-            this.sink = sink;
-        }
-
-        @Override
-        public boolean isReady() {
-            return sink.isReady();
-        }
-
-        @Override
-        public void send(WatchStreamResponse response) {
-            writer.write(response).forEach(sink::send);
-        }
-
-        @Override
-        public void requestMore(int requests) {
-            sink.requestMore(requests);
-        }
-    }
-
     /** The listener of a watch stream. As in etcd, events continue after a half-close. */
-    private record Listener(WatchStream stream, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
+    private record Listener(WatchSender sender, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
             implements StreamListener<WatchRequest> {
         @Override
         public void request(WatchRequest request) {
-            stream.request(
-                    switch (request.getRequestUnionCase()) {
-                        case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
-                        case CANCEL_REQUEST ->
-                            new WatchStreamRequest.Cancel(
-                                    request.getCancelRequest().getWatchId());
-                        case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
-                        case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
-                    });
+            sender.stream()
+                    .request(
+                            switch (request.getRequestUnionCase()) {
+                                case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
+                                case CANCEL_REQUEST ->
+                                    new WatchStreamRequest.Cancel(
+                                            request.getCancelRequest().getWatchId());
+                                case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
+                                case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
+                            });
         }
 
         @Override
@@ -111,12 +92,12 @@ public final class WatchCalls {
 
         @Override
         public void ready() {
-            stream.ready();
+            sender.resume();
         }
 
         @Override
         public void closed() {
-            stream.closed();
+            sender.close();
         }
     }
 

@@ -2,6 +2,7 @@ package turtlelab.node.grpc.watch;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
@@ -43,14 +44,20 @@ public record WatchReply(byte[] shared, long watchId) {
     /** Decodes the reply into etcd's message, for the JSON gateway. */
     public WatchResponse toMessage() {
         try {
-            return WatchResponse.newBuilder().mergeFrom(shared).setWatchId(id()).build();
+            var input = UnsafeByteOperations.unsafeWrap(shared).newCodedInput();
+            input.enableAliasing(true); // Values are not copied for each watch.
+            var message = WatchResponse.parser().parseFrom(input);
+            return watchId == 0
+                    ? message
+                    : message.toBuilder().setWatchId(watchId).build();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("cannot parse a pre-encoded watch response", e);
         }
     }
 
-    private long id() throws InvalidProtocolBufferException {
-        return watchId != 0 ? watchId : WatchResponse.parseFrom(shared).getWatchId();
+    /** The encoded size, without the few bytes of the ID. */
+    public int size() {
+        return shared.length;
     }
 
     private byte[] idField() {

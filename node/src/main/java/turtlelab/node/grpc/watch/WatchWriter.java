@@ -1,8 +1,5 @@
 package turtlelab.node.grpc.watch;
 
-import com.google.protobuf.CodedOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.api.Event.EventType;
@@ -16,8 +13,6 @@ import turtlelab.node.watch.WatchStreamResponse;
 
 /** An encoder of watch responses as etcd's messages. */
 final class WatchWriter {
-
-    private static final int EVENTS = WatchResponse.EVENTS_FIELD_NUMBER;
 
     private final ResponseHeaders headers;
     private final int fragmentBytes;
@@ -57,28 +52,10 @@ final class WatchWriter {
         return List.of(new WatchReply(whole, id));
     }
 
-    /**
-     * Measures and then encodes one event at a time: a single revision may fill most of the heap,
-     * so it must not also be held as protobuf messages.
-     */
     private byte[] encode(EventBatch batch) {
-        var head = at(batch.revision()).build();
-        var size = head.getSerializedSize();
-        for (var event : batch.events()) {
-            size += CodedOutputStream.computeMessageSize(EVENTS, event(event));
-        }
-        var bytes = new byte[size];
-        var output = CodedOutputStream.newInstance(bytes);
-        try {
-            head.writeTo(output);
-            for (var event : batch.events()) {
-                output.writeMessage(EVENTS, event(event));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("an event grew while it was written", e);
-        }
-        output.checkNoSpaceLeft();
-        return bytes;
+        var message = at(batch.revision());
+        batch.events().forEach(event -> message.addEvents(event(event)));
+        return message.build().toByteArray();
     }
 
     /** Splits between events, never within one; all parts but the last say that more comes. */
@@ -100,7 +77,7 @@ final class WatchWriter {
         return replies;
     }
 
-    private static turtlelab.api.Event event(Event event) {
+    static turtlelab.api.Event event(Event event) {
         var message = turtlelab.api.Event.newBuilder();
         if (event.isDeletion()) {
             message.setType(EventType.DELETE);
@@ -112,7 +89,7 @@ final class WatchWriter {
         return message.build();
     }
 
-    private WatchResponse.Builder at(long revision) {
+    WatchResponse.Builder at(long revision) {
         return WatchResponse.newBuilder().setHeader(headers.at(revision));
     }
 

@@ -30,8 +30,8 @@ import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.http.GoHttpErrors;
+import turtlelab.node.http.gateway.websocket.JsonCall;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
-import turtlelab.node.http.gateway.websocket.WebSocketCall;
 import turtlelab.node.http.gateway.websocket.WebSocketRoutes;
 
 /**
@@ -94,7 +94,9 @@ public final class JsonGateway {
                 }
             }
             for (var call : api.streaming()) {
-                calls.put(prefix + call.path(), new StreamRoute<>(call)::serve);
+                calls.put(
+                        prefix + call.path(),
+                        new StreamRoute(limit(JsonStreamCall.ofBody(call, api.sendBudget())::serve))::serve);
             }
         }
         return Map.copyOf(calls);
@@ -116,20 +118,24 @@ public final class JsonGateway {
         var sockets = new WebSocketRoutes(RequestStream.MAX_REQUEST_BYTES);
         for (var prefix : PREFIXES) {
             for (var call : api.unary()) {
-                sockets.add(prefix + call.path(), once(call));
+                sockets.add(prefix + call.path(), limit(once(call)));
                 if (ALSO_BELOW_KV.contains(call.path())) {
-                    sockets.add(prefix + "/kv" + call.path(), once(call));
+                    sockets.add(prefix + "/kv" + call.path(), limit(once(call)));
                 }
             }
             for (var call : api.streaming()) {
-                sockets.add(prefix + call.path(), JsonStreamCall.ofMessages(call)::serve);
+                sockets.add(prefix + call.path(), limit(JsonStreamCall.ofMessages(call, api.sendBudget())::serve));
             }
         }
         jetty.modifyServletContextHandler(sockets::addTo);
     }
 
+    private JsonCall limit(JsonCall call) {
+        return new LimitedCall(call, api.openStreams());
+    }
+
     /** Responds to the first request only. */
-    private <Q extends Message, A extends Message> WebSocketCall once(Rpc<Q, A> call) {
+    private <Q extends Message, A extends Message> JsonCall once(Rpc<Q, A> call) {
         return (body, headers, responses) -> {
             try {
                 var request = new RequestStream<>(body, call.method()).next();
@@ -239,21 +245,21 @@ public final class JsonGateway {
             fail(request, full.code(), full.text());
             return;
         }
-        var text = JsonResponse.of(message).getBytes(StandardCharsets.UTF_8);
+        var text = JsonResponse.encode(List.of(message));
         request.header("Grpc-Metadata-Content-Type", "application/grpc").contentType("application/json");
         var parts = reservation.parts();
         if (parts.isPresent()) {
             JsonResponse.write(
                     (RangeResponse) message, parts.get(), request.res().getOutputStream());
-        } else if (text.length <= MAX_BUFFERED) {
-            request.result(text);
+        } else if (text.size() <= MAX_BUFFERED) {
+            request.result(text.toByteArray());
         } else {
-            request.res().setContentLength(text.length);
-            request.res().getOutputStream().write(text); // Keeps the reservation until written.
+            request.res().setContentLength(text.size());
+            text.writeTo(request.res().getOutputStream()); // Keeps the reservation until written.
         }
     }
 
-    /** The JSON text is in memory twice, and is a third longer than the message. */
+    /** The JSON text is a third longer than the message, and its last buffer is partly empty. */
     private static boolean tryReserveForText(Message message, MemoryReservation reservation) {
         return reservation.tryReserve(2L * message.getSerializedSize());
     }

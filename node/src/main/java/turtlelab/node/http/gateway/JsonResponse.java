@@ -3,12 +3,17 @@ package turtlelab.node.http.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
 import org.eclipse.jetty.http.HttpStatus;
 import turtlelab.api.KeyValue;
 import turtlelab.api.RangeResponse;
@@ -21,6 +26,8 @@ final class JsonResponse {
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
+    private static final int WRITER_CHARS = 512;
+
     private JsonResponse() {}
 
     /** The response of a unary call. */
@@ -30,6 +37,21 @@ final class JsonResponse {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("cannot serialize a message of unknown type", e);
         }
+    }
+
+    /** Encodes messages, separated by commas. Unlike a string, the result is not copied as it grows. */
+    static ByteString encode(List<? extends Message> messages) {
+        var output = ByteString.newOutput();
+        try (var writer = new BufferedWriter(new OutputStreamWriter(output, UTF_8), WRITER_CHARS)) {
+            var separator = "";
+            for (var message : messages) {
+                PRINTER.appendTo(message, writer.append(separator));
+                separator = ",";
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot serialize a message", e);
+        }
+        return output.toByteString();
     }
 
     /** Writes the response of a large range, one key at a time. */
@@ -42,7 +64,8 @@ final class JsonResponse {
         var separator = "";
         for (var part : parts) {
             for (var kv : part.getKvsList()) {
-                out.write((separator + of(kv)).getBytes(UTF_8));
+                out.write(separator.getBytes(UTF_8));
+                encode(List.of(kv)).writeTo(out);
                 separator = ",";
             }
         }

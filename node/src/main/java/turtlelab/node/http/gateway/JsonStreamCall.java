@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
@@ -29,23 +30,25 @@ final class JsonStreamCall<Q extends Message, A> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final StreamingRpc<Q, A> rpc;
+    private final SendBudget budget;
     private final boolean isUnary;
     private final boolean isOneBody;
 
-    private JsonStreamCall(StreamingRpc<Q, A> rpc, boolean isOneBody) {
+    private JsonStreamCall(StreamingRpc<Q, A> rpc, SendBudget budget, boolean isOneBody) {
+        this.budget = budget;
         this.rpc = rpc;
         this.isUnary = rpc.method().getType() == MethodDescriptor.MethodType.UNARY;
         this.isOneBody = isOneBody;
     }
 
     /** A call whose requests arrive in one body. For a unary call the whole body is the request. */
-    static <Q extends Message, A> JsonStreamCall<Q, A> ofBody(StreamingRpc<Q, A> rpc) {
-        return new JsonStreamCall<>(rpc, true);
+    static <Q extends Message, A> JsonStreamCall<Q, A> ofBody(StreamingRpc<Q, A> rpc, SendBudget budget) {
+        return new JsonStreamCall<>(rpc, budget, true);
     }
 
     /** A call whose requests arrive as an open-ended sequence of messages. */
-    static <Q extends Message, A> JsonStreamCall<Q, A> ofMessages(StreamingRpc<Q, A> rpc) {
-        return new JsonStreamCall<>(rpc, false);
+    static <Q extends Message, A> JsonStreamCall<Q, A> ofMessages(StreamingRpc<Q, A> rpc, SendBudget budget) {
+        return new JsonStreamCall<>(rpc, budget, false);
     }
 
     /** Serves one call to its end. */
@@ -67,8 +70,7 @@ final class JsonStreamCall<Q extends Message, A> {
         var requests = new RequestStream<Q>(body, rpc.method());
         try {
             var first = isUnary && isOneBody ? Optional.of(requests.only()) : requests.next();
-            var queue = new ResponseQueue<A>(
-                    response -> rpc.toMessage().apply(response).getSerializedSize());
+            var queue = new ResponseQueue<>(rpc.size(), budget);
             var opened = rpc.open(queue, GrpcHeaders.of(headers));
             var call = new SynchronizedListener<>(opened);
             var end = endAfter(limit, opened);
@@ -102,14 +104,19 @@ final class JsonStreamCall<Q extends Message, A> {
             JsonResponseWriter responses,
             StreamRequestReader<?> reader,
             StreamListener<Q> call,
-            ResponseQueue<A> queue) {}
+            ResponseQueue<A> queue) {
+        void release(long amount) {
+            if (queue.buffer().release(amount)) {
+                call.ready();
+            }
+        }
+    }
 
     private void write(WriteContext<Q, A> context) throws InterruptedException {
         try {
-            while (writeNext(context)) {
-                if (context.queue.isReady()) {
-                    context.call.ready();
-                }
+            boolean isOpen = true;
+            while (isOpen) {
+                isOpen = writeNext(context);
             }
         } catch (IOException e) {
             LOG.debug("the client of {} disconnected", rpc.path(), e);
@@ -119,9 +126,15 @@ final class JsonStreamCall<Q extends Message, A> {
     /** Writes what comes next; false after the end. */
     private boolean writeNext(WriteContext<Q, A> context) throws IOException, InterruptedException {
         return switch (context.queue.take(POLL_INTERVAL)) {
-            case ResponseQueue.Next.Response<A>(var response) -> {
+            case ResponseQueue.Next.Response<A>(var response, var amount) -> {
                 var message = rpc.toMessage().apply(response);
                 context.responses.write(isUnary ? JsonResponse.of(message) : JsonResponse.line(message));
+                context.release(amount);
+                yield true;
+            }
+            case ResponseQueue.Next.Part<A>(var json, var isLast, var amount) -> {
+                context.responses.writePart(json, isLast);
+                context.release(amount);
                 yield true;
             }
             case ResponseQueue.Next.Failure<A>(var error) -> {

@@ -1,5 +1,7 @@
 package turtlelab.node.http.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Semaphore;
@@ -8,18 +10,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToIntFunction;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.SendBudget;
+import turtlelab.node.grpc.stream.SendBuffer;
 
 /**
  * A queue of responses for a JSON client, which also tracks how many more requests may be read.
  * Senders never block; the single writer does. Thread-safe.
  */
 final class ResponseQueue<A> implements ResponseSink<A> {
-    private static final int READY_BYTES = 32 * 1024;
-    private static final int READY_RESPONSES = 64;
 
     /** What the writer has to do next. */
     sealed interface Next<A> {
-        record Response<A>(A response) implements Next<A> {}
+        /** A whole response. The writer releases the amount from the send buffer afterwards. */
+        record Response<A>(A response, long amount) implements Next<A> {}
+
+        record Part<A>(String json, boolean isLast, long amount) implements Next<A> {}
 
         record End<A>() implements Next<A> {}
 
@@ -34,36 +39,39 @@ final class ResponseQueue<A> implements ResponseSink<A> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition more = lock.newCondition();
     private final ArrayDeque<Next<A>> waiting = new ArrayDeque<>();
-    private long waitingBytes;
+    private final SendBuffer buffer;
+    private boolean isWithinResponse;
 
     /**
      * Creates an empty queue.
      *
      * @param size the approximate size of a response in bytes
      */
-    ResponseQueue(ToIntFunction<A> size) {
+    ResponseQueue(ToIntFunction<A> size, SendBudget budget) {
+        this.buffer = new SendBuffer(budget, new JsonLineFormat());
         this.size = size;
     }
 
     @Override
     public void send(A response) {
-        lock.lock();
-        try {
-            waitingBytes += size.applyAsInt(response);
-            put(new Next.Response<>(response));
-        } finally {
-            lock.unlock();
-        }
+        put(new Next.Response<>(response, buffer.add(size.applyAsInt(response))));
+    }
+
+    /** Stored fields have only numbers and Base64, so a part never ends within a character. */
+    @Override
+    public void sendPart(byte[] part, boolean isLast) {
+        isWithinResponse = !isLast;
+        put(new Next.Part<>(new String(part, UTF_8), isLast, buffer.add(part.length)));
+    }
+
+    @Override
+    public SendBuffer buffer() {
+        return buffer;
     }
 
     @Override
     public boolean isReady() {
-        lock.lock();
-        try {
-            return waitingBytes < READY_BYTES && waiting.size() < READY_RESPONSES;
-        } finally {
-            lock.unlock();
-        }
+        return buffer.isReady();
     }
 
     @Override
@@ -78,6 +86,9 @@ final class ResponseQueue<A> implements ResponseSink<A> {
 
     @Override
     public void fail(EtcdError error) {
+        if (isWithinResponse) { // The error gets a line of its own.
+            put(new Next.Part<>("\n", true, 0));
+        }
         put(new Next.Failure<>(error));
     }
 
@@ -95,13 +106,7 @@ final class ResponseQueue<A> implements ResponseSink<A> {
                 nanos = more.awaitNanos(nanos);
             }
             var next = waiting.poll();
-            if (next == null) {
-                return new Next.Idle<>();
-            }
-            if (next instanceof Next.Response<A>(var response)) {
-                waitingBytes -= size.applyAsInt(response);
-            }
-            return next;
+            return next == null ? new Next.Idle<>() : next;
         } finally {
             lock.unlock();
         }

@@ -1,12 +1,11 @@
 package turtlelab.node.http.gateway;
 
-import com.google.protobuf.Message;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
-import turtlelab.node.grpc.stream.StreamingRpc;
+import turtlelab.node.http.gateway.websocket.JsonCall;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
 import turtlelab.node.listener.http.ClientConnection;
 
@@ -14,11 +13,11 @@ import turtlelab.node.listener.http.ClientConnection;
  * An HTTP/1 route for a call without a time limit. A unary call has one delayed response. A stream
  * writes each response as a JSON line in a chunked body, while requests may still arrive.
  */
-final class StreamRoute<Q extends Message, A> {
-    private final JsonStreamCall<Q, A> call;
+final class StreamRoute {
+    private final JsonCall call;
 
-    StreamRoute(StreamingRpc<Q, A> rpc) {
-        this.call = JsonStreamCall.ofBody(rpc);
+    StreamRoute(JsonCall call) {
+        this.call = call;
     }
 
     void serve(Context http) throws IOException, InterruptedException {
@@ -44,6 +43,11 @@ final class StreamRoute<Q extends Message, A> {
                 http.header("Grpc-Metadata-Content-Type", "application/grpc");
             }
             print(json);
+        }
+
+        @Override
+        public void writePart(String json, boolean isLast) throws IOException {
+            write(json);
         }
 
         @Override

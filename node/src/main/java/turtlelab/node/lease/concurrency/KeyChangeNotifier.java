@@ -1,5 +1,7 @@
 package turtlelab.node.lease.concurrency;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 
 /**
  * A notifier that wakes threads waiting for keys to change. Thread {@code lock-notifier} reads the
@@ -25,6 +28,10 @@ final class KeyChangeNotifier implements AutoCloseable {
     private final Replica replica;
     private final Semaphore published = new Semaphore(0);
     private final Map<Bytes, Set<Subscription>> byKey = new ConcurrentHashMap<>();
+
+    /** The lengths of the subscribed keys. A long key may have more prefixes than fit into the heap. */
+    private final Multiset<Integer> lengths = ConcurrentHashMultiset.create();
+
     private final Thread thread;
     private volatile boolean closed;
     private volatile long skippedUpTo;
@@ -46,6 +53,7 @@ final class KeyChangeNotifier implements AutoCloseable {
     Subscription subscribe(List<Bytes> keys, LockWaiter waiter) {
         var subscription = new Subscription(List.copyOf(keys), waiter);
         for (var key : subscription.keys) {
+            lengths.add(key.length());
             byKey.compute(key, (_, existing) -> {
                 var subscriptions = existing == null ? ConcurrentHashMap.<Subscription>newKeySet() : existing;
                 subscriptions.add(subscription);
@@ -85,14 +93,16 @@ final class KeyChangeNotifier implements AutoCloseable {
     private void follow() {
         var now = replica.state().kv().revision();
         notifiedUpTo = Math.max(notifiedUpTo, skippedUpTo);
-        while (notifiedUpTo < now && !byKey.isEmpty()) {
-            var history = replica.state().kv().history(notifiedUpTo + 1, now, this::hasSubscribers);
+        long position = PackedRevision.firstOf(notifiedUpTo + 1);
+        long last = PackedRevision.lastOf(now);
+        while (position <= last && !byKey.isEmpty()) {
+            var history = replica.state().kv().history(position, last, this::hasSubscribers);
             if (history.isCompacted()) {
                 byKey.values().forEach(KeyChangeNotifier::wake);
                 break;
             }
             history.events().forEach(event -> notifyChanged(event.kv().key()));
-            notifiedUpTo = history.upTo();
+            position = history.next();
         }
         notifiedUpTo = now;
     }
@@ -110,12 +120,12 @@ final class KeyChangeNotifier implements AutoCloseable {
         subscriptions.forEach(Subscription::wake);
     }
 
-    /** The proper prefixes of a key that end with a slash. */
-    private static List<Bytes> prefixesOf(Bytes key) {
+    /** The proper prefixes of a key that end with a slash and may have subscribers. */
+    private List<Bytes> prefixesOf(Bytes key) {
         var prefixes = new ArrayList<Bytes>();
-        for (int i = 0; i < key.length() - 1; i++) {
-            if (key.at(i) == '/') {
-                prefixes.add(Bytes.wrap(Arrays.copyOf(key.raw(), i + 1)));
+        for (int length : lengths.elementSet()) {
+            if (length < key.length() && key.at(length - 1) == '/') {
+                prefixes.add(Bytes.wrap(Arrays.copyOf(key.raw(), length)));
             }
         }
         return prefixes;
@@ -138,6 +148,7 @@ final class KeyChangeNotifier implements AutoCloseable {
         @Override
         public void close() {
             for (var key : keys) {
+                lengths.remove(key.length());
                 byKey.computeIfPresent(
                         key,
                         (_, subscriptions) ->

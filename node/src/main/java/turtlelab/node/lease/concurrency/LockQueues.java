@@ -157,32 +157,41 @@ public final class LockQueues implements AutoCloseable {
 
     /** The current head of a queue. */
     public Lookup first(Bytes name) {
-        return oldest(prefix(name));
+        return firstAt(name, NOW);
+    }
+
+    /** The head of a queue at a revision; none if that is compacted. */
+    public Lookup firstAt(Bytes name, long revision) {
+        var options = new RangeOptions(
+                revision,
+                1,
+                RangeOptions.SortOrder.ASCENDING,
+                RangeOptions.SortTarget.CREATE,
+                false,
+                false,
+                0,
+                0,
+                0,
+                0);
+        return lookup(new Operation.Range(keysOf(name), options));
     }
 
     /** The key found in a queue, and the revision of the read. */
     public record Lookup(Optional<KeyValue> found, long revision) {}
 
-    /** Reports the head of a queue, now and whenever it or its value changes, until cancelled. */
+    /** Calls a listener now and whenever the head of a queue may have changed, until cancelled. */
     public void observe(Bytes name, Listener listener, LockWaiter waiter) throws InterruptedException {
-        var prefix = prefix(name);
-        @Nullable KeyValue reported = null;
-        try (var _ = notifier.subscribe(List.of(prefix), waiter)) {
+        try (var _ = notifier.subscribe(List.of(prefix(name)), waiter)) {
             while (true) {
-                var lookup = oldest(prefix);
-                var now = lookup.found().orElse(null);
-                if (now != null && !now.equals(reported)) {
-                    listener.headChanged(now, lookup.revision());
-                    reported = now;
-                }
+                listener.checkHead();
                 waiter.await(RENEW_INTERVAL);
             }
         }
     }
 
-    /** A listener for changes of a queue's head. */
+    /** A listener for changes of a queue. */
     public interface Listener {
-        void headChanged(KeyValue first, long revision) throws InterruptedException;
+        void checkHead() throws InterruptedException;
     }
 
     @Override
@@ -219,12 +228,6 @@ public final class LockQueues implements AutoCloseable {
                         instanceof KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _))
                 ? new Lookup(found.stream().findFirst(), revision)
                 : newestBefore(lockKey, NOW);
-    }
-
-    private Lookup oldest(Bytes prefix) {
-        var options = new RangeOptions(
-                0, 1, RangeOptions.SortOrder.ASCENDING, RangeOptions.SortTarget.CREATE, false, false, 0, 0, 0, 0);
-        return lookup(new Operation.Range(prefixRange(prefix), options));
     }
 
     private static RangeOptions keysOnly(long revision, long createdAtMost, int direction) {

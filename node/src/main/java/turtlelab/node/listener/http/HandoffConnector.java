@@ -25,6 +25,7 @@ import org.eclipse.jetty.util.VirtualThreads;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.listener.admission.ByteSemaphore;
+import turtlelab.node.listener.admission.ConnectionLimit;
 import turtlelab.node.tls.AcceptedConnection;
 import turtlelab.node.tls.TlsConnection;
 
@@ -54,7 +55,8 @@ final class HandoffConnector extends AbstractConnector {
     }
 
     /** Takes a connection in non-blocking mode, with what was read of it. */
-    void adopt(AcceptedConnection accepted) {
+    void adopt(AcceptedConnection accepted) throws IOException {
+        ConnectionLimit.check(getConnectedEndPoints().size());
         selection.accept(accepted.socket(), accepted);
     }
 

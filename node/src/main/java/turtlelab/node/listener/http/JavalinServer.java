@@ -3,6 +3,7 @@ package turtlelab.node.listener.http;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.UriCompliance;
@@ -46,7 +47,7 @@ public final class JavalinServer implements AutoCloseable {
     }
 
     /** Takes a connection in non-blocking mode, with what was read of it. */
-    public void accept(AcceptedConnection connection) {
+    public void accept(AcceptedConnection connection) throws IOException {
         Objects.requireNonNull(connector, "started").adopt(connection);
     }
 
@@ -86,6 +87,7 @@ public final class JavalinServer implements AutoCloseable {
     private HandoffConnector connect(Server server, HttpConfiguration settings) {
         settings.setSendServerVersion(false);
         settings.setSendDateHeader(true);
+        settings.setHeaderCacheSize(0); // The cache takes 100 kB for each connection that is used twice.
         settings.setUriCompliance(UriCompliance.UNSAFE);
         settings.setMaxResponseHeaderSize(MAX_RESPONSE_HEADER_BYTES);
         settings.addCustomizer(new GoHttpCompatibility());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.DurationHistogram;
@@ -51,11 +52,16 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
     private final DurationHistogram ttls = DurationHistogram.from(1, TTL_BOUNDS);
     private volatile Counts counts = new Counts(0, 0, ttls);
 
-    /** Reads what was granted; attachments follow by {@link #written} and {@link #deleted}. */
-    public LeaseStore(StorageTable table) {
+    /**
+     * Reads what was granted; attachments follow by {@link #written} and {@link #deleted}.
+     *
+     * @param progress receives the heap use after each lease
+     */
+    public LeaseStore(StorageTable table, LongConsumer progress) {
         this.table = table;
         for (var entries = table.from(Bytes.EMPTY); entries.next(); ) {
             add(number(entries.key()), number(entries.value()));
+            progress.accept(heapBytes());
         }
     }
 

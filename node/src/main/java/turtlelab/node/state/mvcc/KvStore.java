@@ -8,6 +8,7 @@ import static turtlelab.node.state.mvcc.KvTables.REVISIONS;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.zip.Checksum;
@@ -90,7 +91,7 @@ public final class KvStore {
         default void deleted(Bytes key) {}
     }
 
-    private KvStore(Storage storage, LeaseTracker leaseTracker, Limits limits) {
+    private KvStore(Storage storage, LeaseTracker leaseTracker, Limits limits, Consumer<KeyMemory> progress) {
         this.storage = storage;
         this.leaseTracker = leaseTracker;
         this.limits = limits;
@@ -100,7 +101,7 @@ public final class KvStore {
         this.sources = new KvReader.Sources(index, revisionTable, counts);
         this.compaction = new KvCompaction(index, revisionTable, storage::uncommittedBytes);
         this.hasher = new KvHasher(index, revisionTable);
-        this.applied = new KvReader.Window(rebuildIndex(), number(COMPACTED, NEVER));
+        this.applied = new KvReader.Window(rebuildIndex(progress), number(COMPACTED, NEVER));
         this.published = applied;
 
         if (number(REMOVED, NEVER) < applied.compacted()) {
@@ -110,7 +111,13 @@ public final class KvStore {
 
     /** Opens the store in its tables of the storage, reading every version once. */
     public static KvStore open(Storage storage, LeaseTracker leaseTracker, Limits limits) {
-        return new KvStore(storage, leaseTracker, limits);
+        return open(storage, leaseTracker, limits, _ -> {});
+    }
+
+    /** Does the same, and reports the memory of the index after each version. */
+    public static KvStore open(
+            Storage storage, LeaseTracker leaseTracker, Limits limits, Consumer<KeyMemory> progress) {
+        return new KvStore(storage, leaseTracker, limits, progress);
     }
 
     /** A store without leases and without bounds. */
@@ -215,7 +222,7 @@ public final class KvStore {
     }
 
     /** One pass over all versions; gives the newest revision among them. */
-    private long rebuildIndex() {
+    private long rebuildIndex(Consumer<KeyMemory> progress) {
         var newest = new long[] {number(REVISION, FIRST_REVISION)};
         revisionTable.scan((packed, version) -> {
             var generation = new KeyHistory.Generation(version.createRevision(), version.version());
@@ -229,6 +236,7 @@ public final class KvStore {
                 leaseTracker.written(version.key(), version.lease());
             }
             newest[0] = Math.max(newest[0], version.modRevision());
+            progress.accept(index.memory());
         });
         return newest[0];
     }
@@ -323,11 +331,10 @@ public final class KvStore {
 
         /** Versions are removed after their compaction is published, so check after reading. */
         @Override
-        public History history(long from, long upTo, Predicate<Bytes> wanted) {
+        public HistoryPage history(long first, long last, Predicate<Bytes> wanted) {
             try (var _ = storage.pin()) {
-                var first = Math.max(from, FIRST_REVISION);
-                var found = revisionTable.history(first, upTo, wanted);
-                return from < published.compacted() ? History.COMPACTED : found;
+                var found = revisionTable.history(first, last, wanted);
+                return PackedRevision.mainOf(first) < published.compacted() ? HistoryPage.COMPACTED : found;
             }
         }
 

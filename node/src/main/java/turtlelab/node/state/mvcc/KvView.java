@@ -11,6 +11,7 @@ import turtlelab.node.state.KvHash;
 import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.corruption.RevisionSpan;
 import turtlelab.node.state.mvcc.index.KeyMemory;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 
 /** The v3 key space for readers. */
 public interface KvView {
@@ -50,12 +51,12 @@ public interface KvView {
     KvResponse range(Operation.Range range, ResponseBudget budget);
 
     /**
-     * Reads a bounded batch of events between two revisions: always whole revisions, and at least
-     * one. The last revision must be published.
+     * Reads the first events between two positions, as many as fit into a small page. Positions are packed revisions,
+     * so a page may end within a revision. The last position must be published.
      *
      * @param keyFilter selects the keys
      */
-    History history(long from, long upTo, Predicate<Bytes> keyFilter);
+    HistoryPage history(long first, long last, Predicate<Bytes> keyFilter);
 
     /** Adds the key's previous version to an event, unless there was none or it is compacted. */
     default Event withPrevious(Event event) {
@@ -66,7 +67,7 @@ public interface KvView {
                 KeyRange.single(event.kv().key()), RangeOptions.asOf(event.kv().modRevision() - 1));
         return range(before) instanceof KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _))
                         && !found.isEmpty()
-                ? new Event(event.kv(), event.isDeletion(), found.getFirst())
+                ? new Event(event.position(), event.kv(), found.getFirst())
                 : event;
     }
 
@@ -81,10 +82,19 @@ public interface KvView {
     /**
      * A change of a key; a deletion has only key and mod revision.
      *
+     * @param position its packed revision
      * @param previous the key's previous version, if requested and present
      */
-    record Event(KeyValue kv, boolean isDeletion, @Nullable KeyValue previous) {
-        private static final long OVERHEAD = 64;
+    record Event(long position, KeyValue kv, @Nullable KeyValue previous) {
+        private static final long OVERHEAD = 128;
+
+        public boolean isDeletion() {
+            return PackedRevision.isDeletion(position);
+        }
+
+        public Event withoutPrevious() {
+            return previous == null ? this : new Event(position, kv, null);
+        }
 
         /** About how much memory it takes, in bytes. */
         public long estimatedSize() {
@@ -96,13 +106,13 @@ public interface KvView {
     }
 
     /**
-     * A batch of events.
+     * A page of events.
      *
      * @param events in revision order
-     * @param upTo the last revision scanned
+     * @param next the first position that was not scanned
      * @param isCompacted whether its start is compacted; then there are no events
      */
-    record History(List<Event> events, long upTo, boolean isCompacted) {
-        static final History COMPACTED = new History(List.of(), 0, true);
+    record HistoryPage(List<Event> events, long next, boolean isCompacted) {
+        static final HistoryPage COMPACTED = new HistoryPage(List.of(), 0, true);
     }
 }

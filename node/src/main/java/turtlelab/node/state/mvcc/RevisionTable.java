@@ -25,8 +25,8 @@ import turtlelab.node.storage.UnfinishedChange;
 final class RevisionTable {
     private static final byte PUT = 1;
     private static final byte DELETION = 2;
-    private static final int MAX_REVISIONS = 4096;
-    private static final long BATCH_BYTES = 256 * 1024;
+    private static final int MAX_SCANNED = 4096;
+    private static final long PAGE_BYTES = 256 * 1024;
 
     /** Above the replica's commit threshold, so that partial flushes are rare. */
     private static final long MAX_UNFLUSHED_BYTES = HeapShares.UNCOMMITTED * 3 / 2;
@@ -131,25 +131,23 @@ final class RevisionTable {
         return new Cursor(table.from(tableKey));
     }
 
-    /**
-     * Reads whole revisions up to the last one requested, within limits on the bytes returned and
-     * the revisions scanned.
-     */
-    KvView.History history(long from, long upTo, Predicate<Bytes> keyFilter) {
+    /** Reads the events between two positions, within limits on the bytes returned and the versions scanned. */
+    KvView.HistoryPage history(long first, long last, Predicate<Bytes> keyFilter) {
         var events = new ArrayList<KvView.Event>();
-        var size = 0L;
-        var last = Math.min(upTo, from + MAX_REVISIONS - 1);
-        var cursor = cursorFrom(PackedRevision.revision(from, 0, false));
-        while (cursor.next() && cursor.main() <= last) {
+        long bytes = 0;
+        int scanned = 0;
+        for (var cursor = cursorFrom(first); cursor.next() && cursor.packed() <= last; ) {
+            long packed = cursor.packed();
             if (keyFilter.test(cursor.key())) {
-                var version = decode(cursor.packed(), cursor.stored().asByteBuffer(), true);
-                var event = new KvView.Event(version, PackedRevision.isDeletion(cursor.packed()), null);
-                events.add(event);
-                size += event.estimatedSize();
-                last = size > BATCH_BYTES ? cursor.main() : last;
+                events.add(
+                        new KvView.Event(packed, decode(packed, cursor.stored().asByteBuffer(), true), null));
+                bytes += events.getLast().estimatedSize();
+            }
+            if (bytes > PAGE_BYTES || ++scanned == MAX_SCANNED) {
+                return new KvView.HistoryPage(events, PackedRevision.after(packed), false);
             }
         }
-        return new KvView.History(events, last, false);
+        return new KvView.HistoryPage(events, PackedRevision.after(last), false);
     }
 
     /** A cursor over the table. Call {@link #next} first. Not thread-safe. */

@@ -21,9 +21,10 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
-import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
+import turtlelab.node.grpc.stream.UnbufferedSink;
 import turtlelab.node.lease.StandaloneLessor;
 import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.replica.FakeReplica;
@@ -101,7 +102,7 @@ class LockCancellationTest {
     void aSlowObserverStillReceivesTheLatestValue() {
         var client = new Client<LeaderResponse>();
         client.ready.set(false);
-        var call = elections.observe().open(client, new Metadata());
+        var call = elections.observe(new PieceLoader(1 << 20)).open(client, new Metadata());
         put("e/1");
         call.request(LeaderRequest.newBuilder().setName(bytes("e")).build());
         replica.execute(new Command.Write(delete("e/1"))).join();
@@ -151,7 +152,7 @@ class LockCancellationTest {
         return call;
     }
 
-    private static final class Client<A> implements ResponseSink<A> {
+    private static final class Client<A> implements UnbufferedSink<A> {
         private final AtomicBoolean ready = new AtomicBoolean(true);
         private volatile String last = "";
 

@@ -26,8 +26,8 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
-import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamServer;
+import turtlelab.node.grpc.stream.UnbufferedSink;
 import turtlelab.node.lease.StandaloneLessor;
 import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.replica.FakeReplica;
@@ -156,7 +156,7 @@ class LockRevisionTest {
         return answer;
     }
 
-    private record SingleResponse<A>(CompletableFuture<A> answer) implements ResponseSink<A> {
+    private record SingleResponse<A>(CompletableFuture<A> answer) implements UnbufferedSink<A> {
         @Override
         public void send(A message) {
             answer.complete(message);

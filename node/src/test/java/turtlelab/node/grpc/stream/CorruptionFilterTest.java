@@ -82,7 +82,7 @@ class CorruptionFilterTest {
         }
     }
 
-    private final class Client implements ResponseSink<String> {
+    private final class Client implements UnbufferedSink<String> {
         @Override
         public void send(String response) {}
 

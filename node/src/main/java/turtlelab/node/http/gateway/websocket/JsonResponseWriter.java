@@ -8,6 +8,9 @@ public interface JsonResponseWriter {
     /** Writes and flushes a response. */
     void write(String json) throws IOException, InterruptedException;
 
+    /** Writes and flushes a part of a response. */
+    void writePart(String json, boolean isLast) throws IOException, InterruptedException;
+
     /** Writes an error as the last response. */
     void fail(int httpStatus, String json) throws IOException, InterruptedException;
 

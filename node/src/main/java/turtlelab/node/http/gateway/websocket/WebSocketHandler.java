@@ -23,11 +23,11 @@ public final class WebSocketHandler implements Session.Listener, JsonResponseWri
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketHandler.class);
 
     private final Map<String, String> headers;
-    private final WebSocketCall call;
+    private final JsonCall call;
     private final WebSocketInput body = new WebSocketInput(this::demand);
     private volatile @Nullable Session session;
 
-    WebSocketHandler(Map<String, String> headers, WebSocketCall call) {
+    WebSocketHandler(Map<String, String> headers, JsonCall call) {
         this.headers = headers;
         this.call = call;
     }
@@ -95,20 +95,26 @@ public final class WebSocketHandler implements Session.Listener, JsonResponseWri
 
     @Override
     public void write(String json) throws IOException, InterruptedException {
+        writePart(json, true);
+    }
+
+    @Override
+    public void writePart(String json, boolean isLast) throws IOException, InterruptedException {
         session().setIdleTimeout(Duration.ZERO); // an established stream may stay idle
-        send(json);
+        send(json, isLast);
     }
 
     @Override
     public void fail(int httpStatus, String json) throws IOException, InterruptedException {
-        send(json);
+        send(json, true);
     }
 
     /** Blocks until the message is sent, so the socket provides backpressure. */
-    private void send(String json) throws IOException, InterruptedException {
+    private void send(String json, boolean isLast) throws IOException, InterruptedException {
         var text = json.stripTrailing();
         try {
-            Callback.Completable.with(sent -> session().sendText(text, sent)).get();
+            Callback.Completable.with(sent -> session().sendPartialText(text, isLast, sent))
+                    .get();
         } catch (ExecutionException e) {
             throw new IOException(e);
         }

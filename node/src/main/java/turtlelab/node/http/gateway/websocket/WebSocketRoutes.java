@@ -18,7 +18,7 @@ public final class WebSocketRoutes {
     /** How a browser, which cannot set headers, sends a token. */
     private static final Pattern TOKEN = Pattern.compile("Bearer, *([^ ,]+)");
 
-    private final Map<String, WebSocketCall> calls = new LinkedHashMap<>();
+    private final Map<String, JsonCall> calls = new LinkedHashMap<>();
     private final int maxMessageBytes;
 
     /**
@@ -30,7 +30,7 @@ public final class WebSocketRoutes {
         this.maxMessageBytes = maxMessageBytes;
     }
 
-    public void add(String path, WebSocketCall call) {
+    public void add(String path, JsonCall call) {
         calls.put(path, call);
     }
 
@@ -48,7 +48,7 @@ public final class WebSocketRoutes {
     }
 
     private static WebSocketHandler open(
-            JettyServerUpgradeRequest request, JettyServerUpgradeResponse response, WebSocketCall call) {
+            JettyServerUpgradeRequest request, JettyServerUpgradeResponse response, JsonCall call) {
         var protocols = request.getSubProtocols();
         if (!protocols.isEmpty()) {
             response.setAcceptedSubProtocol(protocols.getFirst());

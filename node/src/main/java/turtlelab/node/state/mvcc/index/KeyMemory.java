@@ -11,4 +11,8 @@ public record KeyMemory(long heapBytes, long offHeapBytes) {
     public boolean exceeds(KeyMemory limit) {
         return heapBytes > limit.heapBytes || offHeapBytes > limit.offHeapBytes;
     }
+
+    public KeyMemory plusHeap(long bytes) {
+        return new KeyMemory(heapBytes + bytes, offHeapBytes);
+    }
 }

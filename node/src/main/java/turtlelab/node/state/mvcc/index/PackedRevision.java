@@ -35,8 +35,18 @@ public final class PackedRevision {
         return (packed & 1) == 1;
     }
 
+    /** The least packed revision within a main revision. */
+    public static long firstOf(long main) {
+        return main << MAIN_SHIFT;
+    }
+
     /** The greatest packed revision within a main revision. */
     public static long lastOf(long main) {
         return main << MAIN_SHIFT | (1 << MAIN_SHIFT) - 1;
+    }
+
+    /** The least packed revision of any later version. */
+    public static long after(long packed) {
+        return (packed | 1) + 1;
     }
 }

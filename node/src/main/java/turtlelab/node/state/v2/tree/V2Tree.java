@@ -2,6 +2,7 @@ package turtlelab.node.state.v2.tree;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.v2.V2Action;
@@ -54,6 +55,11 @@ public final class V2Tree {
      * @param events the stored history
      */
     public static V2Tree load(V2Store nodes, V2Store events) {
+        return load(nodes, events, _ -> {});
+    }
+
+    /** Does the same, and reports the heap use after each node. */
+    public static V2Tree load(V2Store nodes, V2Store events, LongConsumer progress) {
         var tree = new V2Tree();
         nodes.forEach((key, value) -> {
             if (key.equals(INDEX)) {
@@ -61,6 +67,7 @@ public final class V2Tree {
             } else {
                 tree.place(key.utf8(), null, V2NodeCodec.decode(value));
             }
+            progress.accept(tree.heapBytes());
         });
         tree.dirtyPaths.drain();
         tree.unsavedBytes = 0;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 
-/** A call that is served over a WebSocket. */
-public interface WebSocketCall {
+/** A call that is served over a WebSocket or a chunked HTTP body. */
+public interface JsonCall {
 
     /**
      * Serves one call to its end, on a thread that may block.

@@ -1,4 +1,4 @@
-package turtlelab.node.grpc.server;
+package turtlelab.node.grpc.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.stream.ResponseSink;
 
 class OpenStreamsTest {
-    private final OpenStreams streams = new OpenStreams(2);
+    private final OpenStreams streams = new OpenStreams(() -> 100);
     private final RecordingSink call = new RecordingSink();
 
     @Test
@@ -37,17 +36,14 @@ class OpenStreamsTest {
 
     @Test
     void streamsBeyondTheLimitAreRejected() {
-        streams.add(new RecordingSink());
-        streams.add(new RecordingSink());
-        streams.add(call);
-        assertThat(call.errors).containsExactly(EtcdError.TOO_MANY_REQUESTS);
-        streams.remove(call);
-        var next = new RecordingSink();
-        streams.remove(next);
-        assertThat(next.errors).isEmpty();
+        assertThat(streams.tryReserve(60)).isTrue();
+        assertThat(streams.tryReserve(60)).isFalse();
+        assertThat(streams.tryReserve(40)).isTrue();
+        streams.release(60);
+        assertThat(streams.tryReserve(60)).isTrue();
     }
 
-    private static final class RecordingSink implements ResponseSink<String> {
+    private static final class RecordingSink implements UnbufferedSink<String> {
         private final List<EtcdError> errors = new ArrayList<>();
 
         @Override

@@ -1,0 +1,56 @@
+package turtlelab.node.grpc.stream;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import turtlelab.node.grpc.EtcdError;
+
+/**
+ * A registry of the open streaming calls of all transports, which limits the memory that they take while idle. On
+ * shutdown it fails them, and any new ones, with an explicit error: clients then resume on another member, but give up
+ * on a stream that is just cut. Thread-safe.
+ */
+public final class OpenStreams {
+    private final Set<ResponseSink<?>> open = ConcurrentHashMap.newKeySet();
+    private final AtomicLong used = new AtomicLong();
+    private final LongSupplier capacity;
+    private volatile boolean stopping;
+
+    /** Creates a registry whose budget, in bytes, may change over time. */
+    public OpenStreams(LongSupplier capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Reserves memory for a stream; false if it must be refused. */
+    public boolean tryReserve(long bytes) {
+        if (used.addAndGet(bytes) <= capacity.getAsLong()) {
+            return true;
+        }
+        release(bytes);
+        return false;
+    }
+
+    public void release(long bytes) {
+        used.addAndGet(-bytes);
+    }
+
+    /** Registers a new call. */
+    public void add(ResponseSink<?> call) {
+        open.add(call);
+        if (stopping) { // Checked after adding, so a concurrent stop() cannot miss the call.
+            call.fail(EtcdError.STOPPED);
+        }
+    }
+
+    /** Removes a finished call. */
+    public void remove(ResponseSink<?> call) {
+        open.remove(call);
+    }
+
+    /** Fails all current and future calls. */
+    public void stop() {
+        stopping = true;
+        open.forEach(call -> call.fail(EtcdError.STOPPED));
+    }
+}

@@ -1,0 +1,37 @@
+package turtlelab.node.watch;
+
+import java.util.ArrayList;
+import java.util.List;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvView;
+import turtlelab.node.state.mvcc.KvView.Event;
+
+/**
+ * A reference to a watch's events in the history, from which they can be read again in pieces. Any thread.
+ *
+ * @param first the position of the first event
+ * @param last the position of the last event
+ */
+public record EventSpan(KeyRange range, WatchStreamRequest.Options options, long first, long last) {
+    private static final long PIECE_BYTES = 256 * 1024;
+
+    /** Reads the next events from a position on; there are none if a compaction has removed them. */
+    public List<Event> read(KvView kv, long from) {
+        var events = new ArrayList<Event>();
+        long bytes = 0;
+        for (long position = from; position <= last && events.isEmpty(); ) {
+            var page = kv.history(position, last, range::contains);
+            if (page.isCompacted()) {
+                return List.of();
+            }
+            for (var event : page.events()) {
+                if (bytes < PIECE_BYTES && options.accepts(event)) {
+                    events.add(options.previous() ? kv.withPrevious(event) : event);
+                    bytes += events.getLast().estimatedSize();
+                }
+            }
+            position = page.next();
+        }
+        return events;
+    }
+}
