@@ -30,7 +30,7 @@ import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.DownAction;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests that interrupt or kill labctl mid-operation, using idle stub daemons. */

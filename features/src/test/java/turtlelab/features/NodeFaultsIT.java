@@ -27,8 +27,8 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
 import turtlelab.labctl.lab.action.DownAction;
@@ -53,7 +53,7 @@ class NodeFaultsIT {
     @BeforeEach
     void createLab(@TempDir Path folder) throws InterruptedException {
         lab = LiveLab.on(
-                new Lab("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", List.of(NODE)),
+                new LabSpec("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", List.of(NODE)),
                 new LabFolder(folder.resolve(DEEP)));
         faultInjector = new FaultInjector(lab, ProgressReporter.silent());
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();

@@ -46,8 +46,8 @@ import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
 import turtlelab.labctl.lab.RelayMode;
@@ -87,7 +87,7 @@ class SlowMotionIT {
         var nodes = IntStream.of(1, 2, 3)
                 .mapToObj(i -> new NodeSpec("turtle" + i, network.address(i), "10.0.125.1" + i))
                 .toList();
-        var plan = new Lab("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", nodes);
+        var plan = new LabSpec("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", nodes);
         lab = LiveLab.on(plan.withSettings(SETTINGS), new LabFolder(folder.resolve(".lab")));
         time = new TimeController(lab);
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run(RelayMode.PEERS);
@@ -102,7 +102,7 @@ class SlowMotionIT {
         sources.clear();
         seen.clear();
         time.set(ClockSpeed.FULL);
-        new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(lab.lab().nodes());
+        new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(lab.spec().nodes());
     }
 
     @AfterAll
@@ -217,7 +217,7 @@ class SlowMotionIT {
         var random = new SplittableRandom(25);
         var paces = List.of(ClockSpeed.values());
         var loads =
-                lab.lab().nodes().stream().map(it -> load(it, done, responses)).toList();
+                lab.spec().nodes().stream().map(it -> load(it, done, responses)).toList();
         try (var gate = new RelayControlClient(lab.faultDaemon())) {
             eventually("a write has a response", () -> !responses.isEmpty());
             for (int change = 0, at = 0; change < changes; change++) {

@@ -66,7 +66,7 @@ public final class UseATerminal implements Ability, HasTeardown {
 
     /** Makes later commands try this node first. */
     public void prefer(NodeSpec turtle) {
-        first = Optional.of(holder.lab().live().lab().node(turtle.name()));
+        first = Optional.of(holder.lab().live().spec().node(turtle.name()));
     }
 
     /** Starts a background command. */
@@ -107,7 +107,7 @@ public final class UseATerminal implements Ability, HasTeardown {
         var live = holder.lab().live();
         var endpoints = "--endpoints=" + nodes.stream().map(live::endpoint).collect(Collectors.joining(","));
         var flags = new ArrayList<>(List.of(endpoints));
-        if (live.lab().tls()) {
+        if (live.spec().tls()) {
             var files = live.authority().files(CertSubject.CLIENT_NO_CN);
             flags.add("--cacert=" + files.caFile());
             flags.add("--cert=" + files.certificate());

@@ -87,7 +87,7 @@ public final class UseTheV2Api implements Ability {
 
     private SimpleHttp.Request request(NodeSpec turtle, String method, String key, String form) {
         var live = holder.lab().live();
-        var url = live.endpoint(live.lab().node(turtle.name())) + "/v2/keys" + key;
+        var url = live.endpoint(live.spec().node(turtle.name())) + "/v2/keys" + key;
         return method.equals("PUT") || method.equals("POST")
                 ? new SimpleHttp.Request(method, url, "application/x-www-form-urlencoded", form)
                 : new SimpleHttp.Request(method, url + "?" + form, "", "");

@@ -53,7 +53,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
 
     private NodeClient at(NodeSpec node, Duration timeout) {
         return new NodeClient(new ClientConfig(
-                List.of(live.endpoint(live.lab().node(node.name()))),
+                List.of(live.endpoint(live.spec().node(node.name()))),
                 ClientCredentials.of(live.tls(CertSubject.CLIENT_NO_CN), login),
                 timeout,
                 live::route));
@@ -67,7 +67,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
             last.set(result);
             return isSettled(result);
         };
-        var _ = Waits.until(limit, () -> live.lab().nodes().stream().anyMatch(isSettledBy));
+        var _ = Waits.until(limit, () -> live.spec().nodes().stream().anyMatch(isSettledBy));
         return Objects.requireNonNull(last.get());
     }
 
@@ -86,7 +86,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     }
 
     private <T> NodeResult<T> raceOnce(Function<NodeClient, NodeResult<T>> request) throws InterruptedException {
-        var nodes = live.lab().nodes();
+        var nodes = live.spec().nodes();
         var results = new ArrayBlockingQueue<NodeResult<T>>(nodes.size());
         nodes.stream()
                 .map(this::at)
@@ -130,7 +130,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     /** The same with a limit. */
     public NodeSpec healthyNode(Duration limit) {
         var url = expect(race(limit, it -> it.health().map(_ -> it.url())));
-        return live.lab().nodes().stream()
+        return live.spec().nodes().stream()
                 .filter(it -> live.endpoint(it).equals(url))
                 .findFirst()
                 .orElseThrow();

@@ -112,7 +112,7 @@ public final class MembershipEditor {
     /** Deletes the node's data, and gives it the settings of a new cluster's member. */
     public void wipe(NodeSpec turtle) {
         live.wipe(turtle);
-        live.provision(turtle, BootstrapConfig.newCluster(live.lab(), live.driver()));
+        live.provision(turtle, BootstrapConfig.newCluster(live.spec(), live.driver()));
         lab.timeline().add("wiped: " + turtle.name());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.provider.CliSession;
 
 /**
@@ -20,12 +20,17 @@ import turtlelab.labctl.provider.CliSession;
  * @param tested collects the descriptions of the labs that were used
  */
 public record RunSettings(
-        Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict, Set<String> tested) {
+        LabSpec lab,
+        IntFunction<LabSite> sites,
+        Path evidence,
+        CliSession session,
+        boolean strict,
+        Set<String> tested) {
 
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
 
     /** The settings of a run that has used no lab yet. */
-    public RunSettings(Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
+    public RunSettings(LabSpec lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
         this(lab, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
     }
 

@@ -3,7 +3,7 @@ package turtlelab.features.lab;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.provider.LabProvider;
 
 /** The user's running lab, which is neither started nor removed. */
 public record RunningSite(LiveLab live) implements LabSite {
@@ -12,7 +12,7 @@ public record RunningSite(LiveLab live) implements LabSite {
      * The site for a scenario of this many nodes, which is skipped if the lab has more or fewer.
      */
     public LabSite withNodes(int count) {
-        int actual = live.lab().nodes().size();
+        int actual = live.spec().nodes().size();
         Skip.unless(count == actual, "needs a lab of %d, and the running lab has %d".formatted(count, actual));
         return this;
     }
@@ -20,7 +20,7 @@ public record RunningSite(LiveLab live) implements LabSite {
     /** Healing would otherwise start nodes that the user has stopped. */
     @Override
     public void start() throws InterruptedException {
-        var status = new ClusterProbe(live).settle();
+        var status = LabProvider.of(live).settle();
         status.requireOneCluster();
         for (var report : status.reports()) {
             if (!report.isHealthy()) {

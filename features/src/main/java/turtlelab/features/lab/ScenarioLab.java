@@ -19,14 +19,12 @@ import turtlelab.features.base.Skip;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.Signal;
-import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.status.LabDescription;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
@@ -64,7 +62,7 @@ public final class ScenarioLab {
         this.site = site;
         this.live = site.live();
         this.provider = new LabProvider(live, ProgressReporter.silent(), HEALTHY_WITHIN);
-        this.shape = Optional.of(new Shape(live.lab().nodes().size(), false));
+        this.shape = Optional.of(new Shape(live.spec().nodes().size(), false));
     }
 
     public LiveLab live() {
@@ -99,12 +97,12 @@ public final class ScenarioLab {
     /** Makes labctl's own requests log in, from now on. */
     public void logInAs(String user, String password) {
         var host = new LiveLab.HostContext(live.programs(), live.time(), user + ":" + password);
-        live = new LiveLab(live.lab(), live.folder(), live.driver(), host);
+        live = new LiveLab(live.spec(), live.folder(), live.driver(), host);
         provider = new LabProvider(live, ProgressReporter.silent(), HEALTHY_WITHIN);
     }
 
     public List<NodeSpec> turtles() {
-        return live.lab().nodes();
+        return live.spec().nodes();
     }
 
     /**
@@ -128,7 +126,7 @@ public final class ScenarioLab {
 
     /** The same node, unless the lab has never had it: a misspelt name must not pass as stopped. */
     public NodeSpec known(NodeSpec turtle) {
-        return formerNodes.contains(turtle.name()) ? turtle : live.lab().node(turtle.name());
+        return formerNodes.contains(turtle.name()) ? turtle : live.spec().node(turtle.name());
     }
 
     /** Deletes a node that is no member. */
@@ -216,7 +214,7 @@ public final class ScenarioLab {
             provider.healOwn();
         }
         for (var turtle : turtles()) {
-            new PauseFault(live, turtle).heal();
+            provider.resume(turtle);
         }
         start(turtles());
         timeline.add("healed");
@@ -242,7 +240,7 @@ public final class ScenarioLab {
         var endpoints = new ClientEndpoints(live).all();
         InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
         provider.destroy();
-        new RestoreAction(live, ProgressReporter.silent()).from(snapshot, 0);
+        provider.restore(snapshot, 0);
         provider.create(relay);
         if (!endpoints.isEmpty()) { // running processes still use them
             live.faultDaemon().ensureRunning();

@@ -1,9 +1,9 @@
 package turtlelab.features.lab;
 
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -12,7 +12,7 @@ public final class TemporarySite implements LabSite {
     private final TemporaryLab lab;
     private final RelayMode relay;
 
-    public TemporarySite(Lab template, RelayMode relay) {
+    public TemporarySite(LabSpec template, RelayMode relay) {
         this.relay = relay;
         lab = TemporaryLab.open(template);
     }

@@ -18,7 +18,6 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.drivers.local.ExitWatchdog;
 import turtlelab.features.base.Waits;
-import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.Signal;
@@ -60,7 +59,7 @@ public final class ProcessGroup implements AutoCloseable {
 
     /** Starts a labctl command, which ignores the user's seat and etcdctl settings. */
     public static ProcessGroup labctl(List<String> args, Map<String, String> variables) {
-        var command = ChildJvm.command(Labctl.class.getName(), args);
+        var command = ChildJvm.labctl(args);
         var environment = withoutClusterVariables(command.environment());
         environment.putAll(variables);
         return start(command.with(environment));

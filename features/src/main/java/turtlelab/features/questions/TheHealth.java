@@ -7,8 +7,8 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.base.Waits;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.provider.LabProvider;
 
 /** Questions about the health of nodes, as clients see it. */
 public final class TheHealth {
@@ -21,7 +21,7 @@ public final class TheHealth {
 
     /** No node of a split lab is healthy, since clients get different data from each. */
     private static NodeHealth health(Actor actor, NodeSpec turtle) {
-        var probe = new ClusterProbe(RunTheLab.as(actor).lab().live());
+        var probe = LabProvider.of(RunTheLab.as(actor).lab().live());
         var report = probe.probe(turtle);
         return report.isHealthy() && Waits.get(probe::probeRoles).split().isPresent()
                 ? NodeHealth.UNHEALTHY

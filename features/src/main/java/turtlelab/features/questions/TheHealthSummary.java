@@ -25,7 +25,7 @@ public final class TheHealthSummary {
     }
 
     private static String lastLine(LiveLab lab) {
-        var files = lab.lab().tls() ? lab.authority().files(CertSubject.ROOT) : TlsFiles.NONE;
+        var files = lab.spec().tls() ? lab.authority().files(CertSubject.ROOT) : TlsFiles.NONE;
         var words = List.of(
                 "--endpoints=" + lab.endpoints(),
                 "--ca-file=" + files.caFile(),

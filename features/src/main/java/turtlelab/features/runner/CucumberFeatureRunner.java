@@ -17,12 +17,12 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.RunningSite;
 import turtlelab.features.lab.TemporarySite;
 import turtlelab.features.steps.ScenarioHooks;
-import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.cli.test.FeatureRunner;
-import turtlelab.labctl.cli.test.TestPlan;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.scenario.FeatureRunner;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** A runner that checks features with a dry run, runs them, and writes the reports. */
 public final class CucumberFeatureRunner implements FeatureRunner {

@@ -11,7 +11,7 @@ import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.features.steps.ScenarioHooks;
-import turtlelab.labctl.cli.test.TestPlan;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** A launcher of Cucumber on the selected features, with the step library and the user's jars. */
 final class CucumberLauncher implements Closeable {

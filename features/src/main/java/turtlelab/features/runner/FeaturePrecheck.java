@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.common.text.Printable;
-import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.drivers.exec.LabException;
 
 /** A dry run that finds syntax errors and undefined or ambiguous steps before any lab starts. */
 final class FeaturePrecheck implements ConcurrentEventListener {
@@ -62,7 +62,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         }
         if (!problems.isEmpty()) {
             var lines = problems.stream().flatMap(String::lines).map(Printable::line);
-            throw OptionValues.invalid(lines.collect(Collectors.joining("\n")));
+            throw LabException.invalid(lines.collect(Collectors.joining("\n")));
         }
         return scenarios;
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import turtlelab.labctl.cli.test.TestPlan;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** A Cucumber listener that collects the steps of the user's jars. */
 final class OwnSteps implements ConcurrentEventListener {

@@ -15,7 +15,7 @@ import org.apache.commons.text.StringEscapeUtils;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.drivers.exec.LabException;
 
 /** The folder of a run's Serenity report, JUnit XML and logs. */
 record ReportFolder(Path path) {
@@ -58,12 +58,12 @@ record ReportFolder(Path path) {
             }
         } else if (Files.exists(path)
                 && !(Files.isDirectory(path) && entries(path, "").isEmpty())) {
-            throw OptionValues.invalid(path + " exists, and is not an earlier report: name another with --report");
+            throw LabException.invalid(path + " exists, and is not an earlier report: name another with --report");
         }
         try {
             Files.createFile(Files.createDirectories(path).resolve(MARKER));
         } catch (IOException e) {
-            throw OptionValues.invalid("cannot write the report to %s (%s): name another folder with --report"
+            throw LabException.invalid("cannot write the report to %s (%s): name another folder with --report"
                     .formatted(path, IoErrors.describe(e)));
         }
     }

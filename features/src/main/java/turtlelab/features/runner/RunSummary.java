@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import turtlelab.common.base.Json;
 import turtlelab.common.text.Printable;
-import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.cli.test.TestPlan;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.scenario.TestPlan;
 
 /**
  * The results of a run as text, JSON and an exit code.

@@ -8,11 +8,11 @@ import java.util.Optional;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.aot.LabctlAotTraining;
 import turtlelab.labctl.cli.Labctl;
-import turtlelab.labctl.cli.test.TestPlan;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** The training run for the AOT cache: labctl's own, and a scenario that needs no lab. */
 public final class RunnerAotTraining {
@@ -35,7 +35,7 @@ public final class RunnerAotTraining {
             var selection = new TestPlan.Selection(List.of(file.toUri().toString()), "", "", List.of(), List.of());
             var lab = LiveLab.on(LabFile.defaults(), new LabFolder(folder.resolve(LabFolder.NAME)));
             var output = new TestPlan.Output(folder.resolve("report"), true, false, false);
-            var plan = new TestPlan(selection, lab.lab(), Optional.of(lab), RelayMode.ALL, 1, false, output);
+            var plan = new TestPlan(selection, lab.spec(), Optional.of(lab), RelayMode.ALL, 1, false, output);
             exit = new CucumberFeatureRunner().run(plan, Labctl.session(Map.of(), folder));
         } finally {
             FileTree.remove(folder);

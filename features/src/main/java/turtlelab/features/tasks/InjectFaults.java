@@ -9,8 +9,8 @@ import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLab;
-import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.provider.LabProvider;
 
 /** Tasks that inject and heal faults, and stop and start nodes. */
 public final class InjectFaults {
@@ -31,21 +31,21 @@ public final class InjectFaults {
 
     public static Performable byStopping(NodeSpec turtle) {
         return LabOperation.task("{0} stops " + turtle.name(), lab -> {
-            lab.stop(List.of(lab.live().lab().node(turtle.name())));
+            lab.stop(List.of(lab.live().spec().node(turtle.name())));
             lab.timeline().add("stopped: " + turtle.name());
         });
     }
 
     public static Performable byStarting(NodeSpec turtle) {
         return LabOperation.task("{0} starts " + turtle.name(), lab -> {
-            lab.start(List.of(lab.live().lab().node(turtle.name())));
+            lab.start(List.of(lab.live().spec().node(turtle.name())));
             lab.timeline().add("started: " + turtle.name());
         });
     }
 
     public static Performable byResuming(NodeSpec turtle) {
         return LabOperation.task("{0} resumes " + turtle.name(), lab -> {
-            new PauseFault(lab.live(), lab.live().lab().node(turtle.name())).heal();
+            LabProvider.of(lab.live()).resume(lab.live().spec().node(turtle.name()));
             lab.timeline().add("resumed: " + turtle.name());
         });
     }

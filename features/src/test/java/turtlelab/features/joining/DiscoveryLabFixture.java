@@ -89,10 +89,10 @@ public final class DiscoveryLabFixture implements AutoCloseable {
 
     /** Starts the nodes at once, and waits until all are healthy. */
     public void startAll() throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         new DownAction(lab, ProgressReporter.silent(), DOWN_WITHIN).run(); // what an earlier run has left
         lab.prepare(_ -> {});
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
         lab.create(nodes, _ -> {});
         for (var node : nodes) {
             lab.provision(node, BootstrapConfig.discovery(Map.of("ETCD_DISCOVERY", token)));
@@ -106,7 +106,7 @@ public final class DiscoveryLabFixture implements AutoCloseable {
 
     /** Joins one more node with this strategy, and starts it if it is admitted. */
     public JoinResult join(String strategy, int maxMembers) throws InterruptedException {
-        var node = node(lab.lab().nodes().size() + 1);
+        var node = node(lab.spec().nodes().size() + 1);
         var localNode =
                 new JoinRequest.LocalNode(node.name(), List.of(lab.urls(node).peer()), true, Optional.empty());
         var options = new JoinRequest.Options(JoinStrategy.parse(strategy).orElseThrow(), true, false);

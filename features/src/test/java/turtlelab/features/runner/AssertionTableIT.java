@@ -23,7 +23,7 @@ import turtlelab.common.base.Json;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.features.fixture.CommandLineLab;
-import turtlelab.labctl.cli.test.TestPlan;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** The table in which each assertion step is true once, and false once. */
 @StartsCluster

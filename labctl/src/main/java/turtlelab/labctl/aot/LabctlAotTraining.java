@@ -17,12 +17,12 @@ import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.Labctl;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonTraining;
 
 /**
@@ -102,7 +102,7 @@ public final class LabctlAotTraining {
             var file = Files.createDirectories(folder).resolve(LabFile.NAME);
             Files.writeString(file, STUB_LAB.formatted(node.socket().getLocalPort()));
             var lab = LiveLab.on(LabFile.read(file), LabFolder.beside(file));
-            lab.folder().record(lab.lab());
+            lab.folder().record(lab.spec());
             LessonTraining.begin(lab, labctl.session().context().programLocator());
             expect(ExitCodes.UNHEALTHY, "status"); // the node has no process
             run("fault list", "lesson show", "ctl version");

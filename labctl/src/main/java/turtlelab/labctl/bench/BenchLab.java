@@ -9,10 +9,9 @@ import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.TemporaryLab;
-import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A temporary three-node lab of one engine, on unused loopback addresses. */
@@ -30,7 +29,7 @@ final class BenchLab implements AutoCloseable {
 
     private BenchLab(TemporaryLab temporary, boolean tls) {
         this.temporary = temporary;
-        this.lab = temporary.live().withLab(temporary.live().lab().withTls(tls));
+        this.lab = temporary.live().withSpec(temporary.live().spec().withTls(tls));
     }
 
     /** Creates and starts a lab of this engine. */
@@ -42,12 +41,12 @@ final class BenchLab implements AutoCloseable {
 
     private void up() throws InterruptedException {
         try {
-            if (lab.lab().tls()) {
+            if (lab.spec().tls()) {
                 lab.authority().initialize(); // keeps class loading out of the first timing
             }
             lab.prepare(_ -> {}); // build time is not startup time
             long begin = lab.time().nanos();
-            new UpAction(lab, ProgressReporter.silent(), START_TIMEOUT).run();
+            new LabProvider(lab, ProgressReporter.silent(), START_TIMEOUT).create();
             startMillis = (lab.time().nanos() - begin) / 1e6;
             startCpuMillis = cpuMillis() / NODES;
             firstTerm = term();
@@ -57,7 +56,7 @@ final class BenchLab implements AutoCloseable {
         }
     }
 
-    LiveLab lab() {
+    LiveLab live() {
         return lab;
     }
 
@@ -67,17 +66,17 @@ final class BenchLab implements AutoCloseable {
     }
 
     private NodeReport leaderReport() throws InterruptedException {
-        return new ClusterProbe(lab)
+        return LabProvider.of(lab)
                 .settle()
                 .leader()
                 .orElseThrow(() ->
-                        LabException.unhealthy("no leader among " + lab.lab().names()));
+                        LabException.unhealthy("no leader among " + lab.spec().names()));
     }
 
     /** All client URLs, the leader's first, so that clients are spread alike for every engine. */
     BenchTargets targets() throws InterruptedException {
         var leader = leader();
-        var others = lab.lab().nodes().stream().filter(node -> !node.equals(leader));
+        var others = lab.spec().nodes().stream().filter(node -> !node.equals(leader));
         var urls = Stream.concat(Stream.of(leader), others)
                 .map(node -> lab.urls(node).client());
         return new BenchTargets(urls.toList(), lab.tls(CertSubject.ROOT));
@@ -104,7 +103,7 @@ final class BenchLab implements AutoCloseable {
 
     /** The total CPU time of all nodes so far. */
     double cpuMillis() {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .flatMap(node -> lab.process(node).stream())
                 .flatMap(it -> ProcessHandle.of(it.pid()).stream())
                 .flatMap(it -> it.info().totalCpuDuration().stream())
@@ -114,7 +113,7 @@ final class BenchLab implements AutoCloseable {
 
     /** The largest resident memory of any node. */
     long residentBytes() {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .map(lab::process)
                 .flatMap(Optional::stream)
                 .mapToLong(process -> process.residentBytes())

@@ -3,7 +3,7 @@ package turtlelab.labctl.bench;
 import java.util.List;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**

@@ -11,7 +11,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A benchmark of the latency of labctl's commands, beside real etcdctl on the same lab. */
@@ -48,7 +48,7 @@ public final class CommandBench {
             var folder = lab.folder().path().resolveSibling("");
             Files.writeString(
                     folder.resolve(LabFile.NAME),
-                    Json.write(Map.of("heap", plan.heap(), "nodes", lab.lab().nodes())));
+                    Json.write(Map.of("heap", plan.heap(), "nodes", lab.spec().nodes())));
             var timer = new CommandTimer(folder, System.getenv().keySet());
             progress.note("starting three nodes of turtled");
             untimed(timer, "up", PUT, "status");

@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.bench.workload.BenchConnections;
 import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.bench.workload.GrpcLoadLoop;
 import turtlelab.labctl.bench.workload.UnaryLoad;
-import turtlelab.labctl.fault.action.KillFault;
-import turtlelab.labctl.lab.action.HealthWaiter;
-import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -28,29 +27,29 @@ record FailoverBench(BenchLab lab) {
     /** The longest gap between two acknowledgements, in milliseconds. */
     double gapMillis() throws InterruptedException {
         var leader = lab.leader();
-        var kill = new KillFault(lab.lab(), leader);
+
         var all = lab.targets();
         var survivors = new ArrayList<>(all.urls());
-        survivors.remove(lab.lab().urls(leader).client());
+        survivors.remove(lab.live().urls(leader).client());
         var acknowledged = new ConcurrentLinkedQueue<Long>();
         try (var connections = BenchConnections.open(new BenchTargets(survivors, all.tls()), CLIENTS)) {
             var loop = new GrpcLoadLoop(UnaryLoad.Put.of(CLIENTS), connections, CALL_TIMEOUT);
-            var killer = Thread.ofVirtual().name("killer").start(() -> killAfterDelay(kill));
+            var killer = Thread.ofVirtual().name("killer").start(() -> killAfterDelay(leader));
             long end = System.nanoTime() + LENGTH.toNanos();
             loop.run(GrpcLoadLoop.Bound.of(LENGTH), acknowledged::add);
             killer.join();
             acknowledged.add(end);
         }
-        new StartAction(kill.lab(), ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
-        new HealthWaiter(lab.lab(), ProgressReporter.silent(), RECOVERY_TIMEOUT)
-                .await(lab.lab().lab().nodes());
+        new LabProvider(lab.live(), ProgressReporter.silent(), Duration.ofMinutes(1)).startNodes(List.of(leader));
+        new LabProvider(lab.live(), ProgressReporter.silent(), RECOVERY_TIMEOUT)
+                .awaitHealthy(lab.live().spec().nodes());
         return longestGap(acknowledged.stream().sorted().toList()) / 1e6;
     }
 
-    private void killAfterDelay(KillFault kill) {
+    private void killAfterDelay(NodeSpec leader) {
         try {
-            lab.lab().time().pause(KILL_DELAY);
-            kill.inject();
+            lab.live().time().pause(KILL_DELAY);
+            LabProvider.of(lab.live()).kill(leader);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

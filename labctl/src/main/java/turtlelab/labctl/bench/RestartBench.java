@@ -1,8 +1,7 @@
 package turtlelab.labctl.bench;
 
 import java.time.Duration;
-import turtlelab.labctl.lab.action.StartAction;
-import turtlelab.labctl.lab.action.StopAction;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A benchmark of the time that all three nodes take from launch to healthy, with existing data. */
@@ -11,10 +10,10 @@ record RestartBench(BenchLab lab) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     double millis() throws InterruptedException {
-        var nodes = lab.lab().lab().nodes();
-        new StopAction(lab.lab(), ProgressReporter.silent(), TIMEOUT).run(nodes);
+        var nodes = lab.live().spec().nodes();
+        new LabProvider(lab.live(), ProgressReporter.silent(), TIMEOUT).stop(nodes);
         long start = System.nanoTime();
-        new StartAction(lab.lab(), ProgressReporter.silent(), TIMEOUT).run(nodes);
+        new LabProvider(lab.live(), ProgressReporter.silent(), TIMEOUT).startNodes(nodes);
         return (System.nanoTime() - start) / 1e6;
     }
 }

@@ -12,7 +12,7 @@ import turtlelab.labctl.bench.workload.UnaryLoad;
 import turtlelab.labctl.bench.workload.UnaryWorkload;
 import turtlelab.labctl.bench.workload.V2Workload;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**

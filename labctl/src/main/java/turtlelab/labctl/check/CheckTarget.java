@@ -36,7 +36,7 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
 
     public static CheckTarget of(LiveLab lab) {
         var urls = new LinkedHashMap<String, URI>();
-        lab.lab().nodes().forEach(node -> urls.put(node.name(), URI.create(lab.endpoint(node))));
+        lab.spec().nodes().forEach(node -> urls.put(node.name(), URI.create(lab.endpoint(node))));
         return new CheckTarget(
                 "A lab of %d, %s".formatted(urls.size(), LabDescription.of(lab)),
                 urls,
@@ -72,7 +72,8 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
      * in etcd 3.4), since a returning member then deposes the leader, possibly several times.
      */
     public Duration recovery() {
-        boolean preVotes = lab.stream().allMatch(it -> it.lab().nodes().stream().allMatch(node -> preVotes(it, node)));
+        boolean preVotes =
+                lab.stream().allMatch(it -> it.spec().nodes().stream().allMatch(node -> preVotes(it, node)));
         long election = setting("ETCD_ELECTION_TIMEOUT", String.valueOf(DEFAULT_ELECTION_MILLIS))
                 .mapToLong(Long::parseLong)
                 .max()
@@ -81,7 +82,7 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
     }
 
     private static boolean preVotes(LiveLab lab, NodeSpec node) {
-        var given = lab.lab().settings().variables(node.name()).get("ETCD_PRE_VOTE");
+        var given = lab.spec().settings().variables(node.name()).get("ETCD_PRE_VOTE");
         return lab.engine()
                 .etcd(node)
                 .map(it -> given == null ? it.preVotesByDefault() : given.equals("true"))
@@ -91,7 +92,7 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
     /** The value of a setting on each node of the lab. */
     private Stream<String> setting(String name, String fallback) {
         return lab.stream()
-                .map(LiveLab::lab)
+                .map(LiveLab::spec)
                 .flatMap(it -> it.nodes().stream().map(node -> it.settings().variables(node.name())))
                 .map(it -> it.getOrDefault(name, fallback));
     }

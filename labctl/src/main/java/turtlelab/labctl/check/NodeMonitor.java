@@ -46,7 +46,7 @@ final class NodeMonitor implements AutoCloseable {
 
     NodeMonitor(LiveLab lab, HistoryRecorder recorder, Consumer<String> output) {
         this.lab = lab;
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             var log = new NodeLogReader(() -> tail(node));
             var reporter = new Reporter(node.name(), recorder, output);
             trackers.put(node, new NodeExitTracker(pid(node), log, reporter));

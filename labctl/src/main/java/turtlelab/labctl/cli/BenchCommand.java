@@ -16,10 +16,10 @@ import turtlelab.labctl.bench.BenchResults;
 import turtlelab.labctl.bench.ColdBench;
 import turtlelab.labctl.bench.CommandBench;
 import turtlelab.labctl.bench.WarmBench;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl bench}. */

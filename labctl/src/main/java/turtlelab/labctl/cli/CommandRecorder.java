@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.CommandLog;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.teach.lesson.CommandCapture;
@@ -45,7 +45,7 @@ final class CommandRecorder {
         return exit;
     }
 
-    private static LiveLab live(Lab lab, LabFolder folder, CliSession session) {
+    private static LiveLab live(LabSpec lab, LabFolder folder, CliSession session) {
         var driver = session.drivers().open(lab.driver(), folder.path());
         return new LiveLab(lab, folder, driver, session.context());
     }

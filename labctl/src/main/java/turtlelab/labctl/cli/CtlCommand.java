@@ -28,8 +28,8 @@ import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.provider.LabProvider;
 
 /**
  * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on
@@ -95,7 +95,7 @@ final class CtlCommand {
     /** A snapshot is of one node, and the leader has applied most. */
     private static String snapshotSource(LiveLab lab) {
         try {
-            var status = new ClusterProbe(lab).probeRoles();
+            var status = LabProvider.of(lab).probeRoles();
             var responding = status.reports().stream()
                     .filter(it -> it.status().isPresent())
                     .findFirst();
@@ -115,13 +115,13 @@ final class CtlCommand {
                 () -> LabOptions.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
         boolean hasCertificates = Files.exists(folder(session).certificates());
         var files = (hasCertificates ? target.get() : Optional.<LiveLab>empty())
-                .filter(it -> it.lab().tls())
+                .filter(it -> it.spec().tls())
                 .map(it -> it.authority().files(CertSubject.ROOT));
         var clockSpeed = new FaultDaemonProcess(folder(session)).pace();
         var slowedLab = clockSpeed == ClockSpeed.FULL ? Optional.<LiveLab>empty() : target.get();
         var adjusted = slowedLab.map(it -> slowed(ctlContext, clockSpeed, it)).orElse(ctlContext);
         if (session.environment().containsKey("LAB_ACCELERATION")
-                && target.get().map(LiveLab::lab).filter(session::emulates).isPresent()) {
+                && target.get().map(LiveLab::spec).filter(session::emulates).isPresent()) {
             adjusted = adjusted.withTimeout(EMULATED_TIMEOUT);
         }
         return adjusted.with(files.orElse(TlsFiles.NONE))
@@ -141,7 +141,7 @@ final class CtlCommand {
         if (clockSpeed != ClockSpeed.HAND) {
             return ctlContext.withTimeout(clockSpeed.toHostTime(TIMEOUT));
         }
-        if (!lab.lab().tls()) { // with TLS no message is held
+        if (!lab.spec().tls()) { // with TLS no message is held
             ctlContext.streams().err().println(PAUSED_NOTICE);
         }
         return ctlContext.withTimeout(MANUAL_TIMEOUT);

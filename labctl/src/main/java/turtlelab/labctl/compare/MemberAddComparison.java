@@ -5,9 +5,8 @@ import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.AddNodeAction;
-import turtlelab.labctl.lab.action.TemporaryLab;
-import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -32,8 +31,8 @@ public record MemberAddComparison(Engine engine, String heap, Duration startDela
         progress.note("%s: %s".formatted(engine, name));
         try (var temporary = TemporaryLab.open(engine, heap, 1)) {
             var lab = temporary.live();
-            var first = lab.lab().nodes();
-            new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
+            var first = lab.spec().nodes();
+            new LabProvider(lab, ProgressReporter.silent(), TIMEOUT).create();
             var writeTimeline = measure(lab, first, learner);
             return new ComparisonReport.Variant(name, writeTimeline, summary(writeTimeline));
         }
@@ -42,8 +41,7 @@ public record MemberAddComparison(Engine engine, String heap, Duration startDela
     private WriteTimeline measure(LiveLab lab, List<NodeSpec> first, boolean learner) throws InterruptedException {
         try (var writeProbe = WriteProbe.begin(lab, first)) {
             lab.time().pause(BEFORE);
-            var options = new AddNodeAction.Options(learner, startDelay, TIMEOUT);
-            new AddNodeAction(lab, new StageMarker(writeProbe), options).run(engine.id() + 2);
+            new LabProvider(lab, new StageMarker(writeProbe), TIMEOUT).add(engine.id() + 2, learner, startDelay);
             lab.time().pause(AFTER);
             return writeProbe.end();
         }

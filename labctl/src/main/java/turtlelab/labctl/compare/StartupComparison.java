@@ -11,9 +11,9 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.HealthWaiter;
-import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -43,7 +43,7 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
         progress.note("%s: %s".formatted(engine, name));
         try (var temporary = TemporaryLab.open(engine, heap, nodes)) {
             var lab = temporary.live();
-            var turtles = lab.lab().nodes();
+            var turtles = lab.spec().nodes();
             provision(lab, turtles);
             var writeTimeline = measure(lab, turtles, pause);
             return new ComparisonReport.Variant(name, writeTimeline, summary(writeTimeline));
@@ -53,9 +53,9 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
     private void provision(LiveLab lab, List<NodeSpec> turtles) throws InterruptedException {
         new LabPreflight(lab).check(turtles);
         lab.prepare(progress::note);
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
         lab.create(turtles, progress::note);
-        var bootstrap = BootstrapConfig.newCluster(lab.lab(), lab.driver());
+        var bootstrap = BootstrapConfig.newCluster(lab.spec(), lab.driver());
         InParallel.forEach(turtles, node -> lab.provision(node, bootstrap));
     }
 
@@ -68,7 +68,7 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
                 leader.pollFor(pause);
             }
             leader.await();
-            new HealthWaiter(lab, ProgressReporter.silent(), TIMEOUT).await(turtles);
+            new LabProvider(lab, ProgressReporter.silent(), TIMEOUT).awaitHealthy(turtles);
             writeProbe.mark(HEALTHY);
             lab.time().pause(AFTER);
             return writeProbe.end();
@@ -129,7 +129,7 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
 
         private void poll() throws InterruptedException {
             if (!isKnown
-                    && InParallel.map(lab.lab().nodes(), this::knowsALeader).contains(true)) {
+                    && InParallel.map(lab.spec().nodes(), this::knowsALeader).contains(true)) {
                 isKnown = true;
                 writeProbe.mark(LEADER_ELECTED);
             }

@@ -15,12 +15,9 @@ import turtlelab.labctl.dns.provider.DnsProvider;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.DownAction;
-import turtlelab.labctl.lab.action.HealthWaiter;
-import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.preflight.LabPreflight;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -73,13 +70,13 @@ public final class DnsCluster {
      *     empty; nothing is created then
      */
     public void create(Plan plan) throws InterruptedException {
-        new LabPreflight(lab).check(lab.lab().nodes());
+        new LabPreflight(lab).check(lab.spec().nodes());
         new StaleRecords(provider, publication()).checkNone();
         try {
             lab.prepare(progress::note);
-            lab.folder().record(lab.lab());
+            lab.folder().record(lab.spec());
             publication().save(lab);
-            lab.create(lab.lab().nodes(), progress::note);
+            lab.create(lab.spec().nodes(), progress::note);
             if (plan.oneByOne()) {
                 startOneByOne(plan);
             } else {
@@ -89,7 +86,7 @@ public final class DnsCluster {
             if (plan.rollback()) {
                 rollBack(failure);
             } else {
-                progress.note("left as they are: " + lab.lab().names());
+                progress.note("left as they are: " + lab.spec().names());
             }
             throw failure;
         }
@@ -100,7 +97,7 @@ public final class DnsCluster {
     }
 
     private void startTogether(Plan plan) throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         for (var node : nodes) {
             lab.provision(node, bootstrap(node, nodes.size()));
             publish(node);
@@ -115,12 +112,12 @@ public final class DnsCluster {
         new DnsReadinessCheck(domain.name(), nodes.size(), lab.time())
                 .run(observers, new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause), progress::note);
         progress.note("every node's resolver sees all %d of them".formatted(nodes.size()));
-        new StartAction(lab, progress, plan.startTimeout()).run(nodes);
+        new LabProvider(lab, progress, plan.startTimeout()).startNodes(nodes);
     }
 
     /** Provokes a split bootstrap: an early node takes a partial list for the full membership. */
     private void startOneByOne(Plan plan) throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         for (var node : nodes) {
             lab.provision(node, bootstrap(node, 0));
         }
@@ -129,7 +126,7 @@ public final class DnsCluster {
             lab.launch(node);
             progress.stage(node.name(), "started before the next one is published");
             if (node.equals(nodes.getFirst())) {
-                new HealthWaiter(lab, progress, plan.startTimeout()).await(List.of(node));
+                new LabProvider(lab, progress, plan.startTimeout()).awaitHealthy(List.of(node));
             } else {
                 awaitReachable(node, plan.startTimeout());
             }
@@ -139,8 +136,7 @@ public final class DnsCluster {
     /** The node never becomes healthy, but the split can only be diagnosed once it responds. */
     private void awaitReachable(NodeSpec node, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
-        while (new ClusterProbe(lab)
-                .probeHealth(List.of(node)).reports().stream().anyMatch(it -> it.health() == NodeHealth.UNREACHABLE)) {
+        while (LabProvider.of(lab).probeHealth(node).health() == NodeHealth.UNREACHABLE) {
             if (deadline.isOver()) {
                 progress.note("%s does not respond: see `labctl logs`".formatted(node.name()));
                 return;
@@ -156,7 +152,7 @@ public final class DnsCluster {
     }
 
     private List<Record> records(NodeSpec node) {
-        return new NodeRecords(domain.name(), lab.lab().ports(), domain.ttlSeconds())
+        return new NodeRecords(domain.name(), lab.spec().ports(), domain.ttlSeconds())
                 .of(node.name(), lab.driver().location(node).address());
     }
 
@@ -166,8 +162,9 @@ public final class DnsCluster {
         settings.put(
                 "ETCD_INITIAL_ADVERTISE_PEER_URLS",
                 "http://%s.%s:%d"
-                        .formatted(node.name(), domain.name(), lab.lab().ports().peer()));
-        if (lab.lab().engine() == Engine.TURTLED) {
+                        .formatted(
+                                node.name(), domain.name(), lab.spec().ports().peer()));
+        if (lab.spec().engine() == Engine.TURTLED) {
             settings.putAll(turtledSettings(expected));
         }
         return BootstrapConfig.discovery(settings);
@@ -187,20 +184,20 @@ public final class DnsCluster {
 
     /** Removes the records and destroys the nodes; idempotent. */
     public void destroy() throws InterruptedException {
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             provider.remove(records(node).reversed());
             progress.stage(node.name(), "unpublished");
         }
-        new DownAction(lab, progress, STOP_TIMEOUT).run();
+        new LabProvider(lab, progress, STOP_TIMEOUT).destroy();
     }
 
     private void rollBack(Exception failure) throws InterruptedException {
-        progress.note("rolling back: " + lab.lab().names());
+        progress.note("rolling back: " + lab.spec().names());
         try {
             destroy();
         } catch (LabException e) {
             failure.addSuppressed(e);
-            new DownAction(lab, progress, STOP_TIMEOUT).run();
+            new LabProvider(lab, progress, STOP_TIMEOUT).destroy();
         }
     }
 }

@@ -48,7 +48,7 @@ public record DnsRegistration(String domain, String server) {
 
     /** Labs of earlier releases store it only in their nodes' settings. */
     private static Optional<DnsRegistration> ofSettings(LiveLab lab) {
-        var first = lab.lab().nodes().getFirst();
+        var first = lab.spec().nodes().getFirst();
         var conf = lab.driver().location(first).conf();
         if (!lab.hasLocalFiles(first) || !Files.exists(conf)) {
             return Optional.empty();
@@ -76,7 +76,7 @@ public record DnsRegistration(String domain, String server) {
             }
             var zone = NodeRecords.name(domain);
             var provider = new Rfc2136Provider(DnsJavaResolver.server(server), zone, Optional.empty());
-            for (var node : lab.lab().nodes()) {
+            for (var node : lab.spec().nodes()) {
                 provider.remove(records(lab, node));
                 progress.stage(node.name(), "unpublished");
             }
@@ -87,7 +87,7 @@ public record DnsRegistration(String domain, String server) {
     }
 
     private List<Record> records(LiveLab lab, NodeSpec node) {
-        return new NodeRecords(domain, lab.lab().ports(), ANY_TTL)
+        return new NodeRecords(domain, lab.spec().ports(), ANY_TTL)
                 .of(node.name(), lab.driver().location(node).address())
                 .reversed();
     }

@@ -3,8 +3,8 @@ package turtlelab.labctl.doctor;
 import java.util.List;
 import turtlelab.labctl.cert.CertStatus;
 import turtlelab.labctl.cert.LabCa;
+import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.LabCertificates;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** Doctor checks that the certificates of a TLS lab are valid and not about to expire. */
@@ -12,7 +12,7 @@ record CertificateChecks(LiveLab lab) {
     private static final int EXPIRY_WARNING_DAYS = 14;
 
     List<Diagnostic> findings() {
-        if (!lab.lab().tls() || !lab.authority().exists()) {
+        if (!lab.spec().tls() || !lab.authority().exists()) {
             return List.of();
         }
         var all = new LabCertificates(lab).inspect();

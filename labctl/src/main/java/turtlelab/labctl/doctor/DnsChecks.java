@@ -15,7 +15,7 @@ record DnsChecks(LiveLab lab) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     List<Diagnostic> findings() {
-        var first = lab.lab().nodes().getFirst();
+        var first = lab.spec().nodes().getFirst();
         if (lab.folder().recorded().isEmpty() || !lab.isProvisioned(first)) {
             return List.of();
         }

@@ -13,7 +13,7 @@ import turtlelab.labctl.lab.preflight.Diagnostic;
 record DriverChecks(LiveLab lab, Map<String, String> environment) {
 
     List<Diagnostic> findings() {
-        var driver = lab.lab().driver();
+        var driver = lab.spec().driver();
         if (driver.equals(LocalDriver.NAME)) {
             return List.of();
         }
@@ -39,7 +39,7 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
     }
 
     private Diagnostic network() {
-        var first = lab.lab().nodes().getFirst().vm();
+        var first = lab.spec().nodes().getFirst().vm();
         var prefix = first.substring(0, first.lastIndexOf('.') + 1);
         var what = "network %s0/24".formatted(prefix);
         return HostAddress.list().stream()

@@ -17,7 +17,7 @@ record MachineChecks(LiveLab lab) {
 
     List<Diagnostic> findings() {
         var resources = new ResourceCheck(lab);
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         int idle = (int) nodes.stream().filter(node -> !runsHere(node)).count();
         var memory = resources.memory(idle, nodes.size());
         return List.of(java(), resources.disk(idle), memory, files());

@@ -8,9 +8,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.provider.LabProvider;
 
 /**
  * Doctor checks that each node's address is available and, once the lab exists, that the node is
@@ -19,7 +19,7 @@ import turtlelab.labctl.lab.status.NodeReport;
 record NodeChecks(LiveLab lab) {
 
     List<Diagnostic> findings() {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         var addressCheck = new AddressCheck(lab);
         var idle = nodes.stream()
                 .filter(addressCheck::usesLoopback)
@@ -43,7 +43,7 @@ record NodeChecks(LiveLab lab) {
 
     private LabStatus probe() {
         try {
-            return new ClusterProbe(lab).probe();
+            return LabProvider.of(lab).probe();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new LabStatus(List.of(), Optional.empty());

@@ -14,9 +14,9 @@ record ProgramChecks(LiveLab lab) {
     }
 
     private Diagnostic daemon() {
-        var engine = lab.lab().engine();
+        var engine = lab.spec().engine();
         try {
-            var chosen = lab.lab().nodes().stream()
+            var chosen = lab.spec().nodes().stream()
                     .flatMap(it -> lab.engine().etcd(it).stream())
                     .distinct()
                     .map(it -> "%s (%s)".formatted(it.path(), it.version()))

@@ -51,7 +51,7 @@ record VagrantBox(String name, Source source) {
         if (image.isPresent()) {
             return image.get();
         }
-        var box = lab.lab().box();
+        var box = lab.spec().box();
         if (box.written().isObject()) {
             return new VagrantBox(box.toString(), Source.URL);
         }

@@ -1,6 +1,7 @@
 package turtlelab.labctl.doctor;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
     private static final String QEMU = "qemu-system-x86_64";
 
     List<Diagnostic> findings() {
-        if (!lab.lab().driver().equals(VagrantDriver.NAME)) {
+        if (!lab.spec().driver().equals(VagrantDriver.NAME)) {
             return List.of();
         }
         var findings = new ArrayList<Diagnostic>();
@@ -41,10 +42,10 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
         findings.add(acceleration());
         findings.add(memory());
         findings.add(image());
-        var address = lab.lab().nodes().getFirst().vm();
+        var address = lab.spec().nodes().getFirst().vm();
         findings.addAll(new VmNetworkChecks(chosenProvider(), address, root).check(host));
         if (lab.driver().hasExternalNodes()) {
-            lab.lab().nodes().forEach(node -> faultTools(node).ifPresent(findings::add));
+            lab.spec().nodes().forEach(node -> faultTools(node).ifPresent(findings::add));
         }
         return findings;
     }
@@ -105,7 +106,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
         if (!requested.matches("[0-9]{3,6}")) {
             return Diagnostic.problem("LAB_MEMORY=" + requested, "use megabytes, at least 512");
         }
-        long needed = lab.lab().nodes().size() * Long.parseLong(requested) * MIB;
+        long needed = lab.spec().nodes().size() * Long.parseLong(requested) * MIB;
         var free = available();
         if (free.isEmpty()) {
             return Diagnostic.note("machines need %s of memory".formatted(SizeFormat.of(needed)), "");

@@ -47,7 +47,7 @@ public record ClientEndpoints(LiveLab lab) {
     public boolean isValidName(String name) {
         return name.matches("[a-z][a-z0-9-]{0,62}")
                 && !FaultSpec.isKeyword(name)
-                && lab.lab().nodes().stream().noneMatch(it -> it.name().equals(name));
+                && lab.spec().nodes().stream().noneMatch(it -> it.name().equals(name));
     }
 
     public List<String> names() {
@@ -85,14 +85,14 @@ public record ClientEndpoints(LiveLab lab) {
                         "a lab has at most %d named clients: use one of them".formatted(MAX_CLIENTS));
             }
             var all = new ArrayList<>(all());
-            for (var node : lab.lab().nodes()) {
+            for (var node : lab.spec().nodes()) {
                 own.put(node, address(node, assign(client, node, all)));
             }
             write(all);
         }
         lab.faultDaemon().ensureRunning();
         awaitOpen(own);
-        var scheme = lab.lab().tls() ? "https" : "http";
+        var scheme = lab.spec().tls() ? "https" : "http";
         return own.values().stream()
                 .map(it -> "%s://%s:%d".formatted(scheme, it.getHostString(), it.getPort()))
                 .collect(Collectors.joining(","));

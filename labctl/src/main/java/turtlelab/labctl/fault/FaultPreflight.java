@@ -30,7 +30,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
 
     /** Only members get roles. Running voters without a fault come first. */
     TargetResolver resolver(FaultSpec spec) throws InterruptedException {
-        var names = lab.lab().nodes().stream().map(NodeSpec::name);
+        var names = lab.spec().nodes().stream().map(NodeSpec::name);
         var clients = new ClientEndpoints(lab).names();
         if (!spec.needsLeader()) {
             return new TargetResolver(names.toList(), clients);
@@ -39,12 +39,12 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         var running = running(status);
         var leader = status.leader().orElseThrow().node().name();
         var affected = active.nodes(_ -> true);
-        var membership = LabMembership.fetch(lab, lab.lab().node(leader));
+        var membership = LabMembership.fetch(lab, lab.spec().node(leader));
         var named = spec.groups().stream().flatMap(List::stream).toList();
         Predicate<String> member =
-                name -> membership.map(it -> it.has(lab.lab().node(name))).orElse(true);
+                name -> membership.map(it -> it.has(lab.spec().node(name))).orElse(true);
         Predicate<String> voter =
-                name -> membership.map(it -> it.isVoter(lab.lab().node(name))).orElse(true);
+                name -> membership.map(it -> it.isVoter(lab.spec().node(name))).orElse(true);
         return new TargetResolver(
                 names.filter(member.or(named::contains))
                         .sorted(Comparator.comparing((String it) -> !it.equals(leader))
@@ -75,12 +75,12 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
     void checkQuorum(Fault fault) throws InterruptedException {
         var probe = new ClusterProbe(lab);
         var status = probe.probeRoles();
-        var nodes = running(status).stream().map(lab.lab()::node).toList();
+        var nodes = running(status).stream().map(lab.spec()::node).toList();
         var membership = probe.fetchMembership(status);
         var running = membership.map(it -> it.runningVoters(nodes)).orElse(running(status));
         int voters = membership
                 .map(it -> it.voters().size())
-                .orElse(lab.lab().nodes().size());
+                .orElse(lab.spec().nodes().size());
         int quorum = Voters.quorum(voters);
         int left = new EffectiveFaults(
                         Stream.concat(active.faults().stream(), Stream.of(fault))

@@ -17,7 +17,7 @@ public record MachineReset(LiveLab lab, ProgressReporter progress) {
      * its nodes again. Nothing changes if a machine is unreachable.
      */
     public void run() throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         var _ = InParallel.map(nodes, lab::process); // throws for an unreachable machine
         new KubeControlPlane(lab).remove();
         new FaultInjector(lab, progress).discardAll();
@@ -25,6 +25,6 @@ public record MachineReset(LiveLab lab, ProgressReporter progress) {
         new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(nodes);
         InParallel.forEach(nodes, lab::wipe);
         lab.folder().clear();
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
     }
 }

@@ -39,7 +39,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     }
 
     private List<NodeSpec> nodesOf(Fault fault) {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .filter(it -> fault.nodes().contains(it.name()))
                 .toList();
     }
@@ -146,7 +146,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
                 .flatMap(it -> it.nodes().stream())
                 .filter(it -> !held.contains(it))
                 .toList();
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .filter(it -> names.contains(it.name()))
                 .toList();
     }

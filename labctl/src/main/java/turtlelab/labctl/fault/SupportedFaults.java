@@ -31,15 +31,15 @@ public record SupportedFaults(LiveLab lab) {
             return Optional.of("%s is not possible with %s on the driver %s; it works with %s"
                     .formatted(
                             spec.spelling(),
-                            lab.lab().engine(),
-                            lab.lab().driver(),
+                            lab.spec().engine(),
+                            lab.spec().driver(),
                             kind.requirement().where()));
         }
         boolean byRelay = kind.effect() == FaultKind.Effect.RELAY
                 ? has(DriverCapability.RELAY)
                 : kind.isLinkFault() && !hasFirewall();
         var needed = spec.affectsClients() ? RelayMode.ALL : RelayMode.PEERS;
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .filter(node -> byRelay && lab.faultDaemon().relayModeOf(node).compareTo(needed) < 0)
                 .findFirst()
                 .map(node -> ("the %s of %s do not come through the relay;"
@@ -60,7 +60,7 @@ public record SupportedFaults(LiveLab lab) {
 
     private TargetResolver resolver() {
         return new TargetResolver(
-                lab.lab().nodes().stream().map(NodeSpec::name).toList(), new ClientEndpoints(lab).names());
+                lab.spec().nodes().stream().map(NodeSpec::name).toList(), new ClientEndpoints(lab).names());
     }
 
     private boolean has(DriverCapability capability) {

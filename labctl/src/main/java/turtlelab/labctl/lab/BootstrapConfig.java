@@ -25,7 +25,7 @@ public record BootstrapConfig(String cluster, String state, Map<String, String> 
     }
 
     /** All nodes of the lab bootstrap the cluster together. */
-    public static BootstrapConfig newCluster(Lab lab, Driver driver) {
+    public static BootstrapConfig newCluster(LabSpec lab, Driver driver) {
         return new BootstrapConfig(
                 lab.nodes().stream()
                         .map(node -> entry(node, NodeUrls.of(lab, driver, node).peer()))

@@ -37,7 +37,14 @@ public final class ChildJvm {
      */
     private static final String LAUNCHER = "labctl.ownJava";
 
+    private static final String LABCTL = "turtlelab.labctl.cli.Labctl";
+
     private ChildJvm() {}
+
+    /** The command that runs labctl itself. */
+    public static ShellCommand labctl(List<String> arguments) {
+        return command(LABCTL, arguments);
+    }
 
     /** The command that runs this main class. */
     public static ShellCommand command(String main, List<String> arguments) {

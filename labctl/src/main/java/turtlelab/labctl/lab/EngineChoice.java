@@ -38,7 +38,7 @@ public record EngineChoice(Engine engine, Optional<String> binary) {
     }
 
     /** The lab with this engine, and this version on all nodes. */
-    public Lab applyTo(Lab lab) {
+    public LabSpec applyTo(LabSpec lab) {
         return binary.map(it -> lab.withBinary(lab.nodes(), it)).orElse(lab).withEngine(engine);
     }
 

@@ -11,20 +11,20 @@ public record LabEngine(LiveLab live) {
 
     /** The node's etcd; empty in a lab of turtled. */
     public Optional<EtcdBinary> etcd(NodeSpec node) {
-        return live.lab().engine() == Engine.ETCD
-                ? Optional.of(live.programs().etcd(live.lab().binary(node), live.folder()))
+        return live.spec().engine() == Engine.ETCD
+                ? Optional.of(live.programs().etcd(live.spec().binary(node), live.folder()))
                 : Optional.empty();
     }
 
     public boolean servesV2(NodeSpec node) {
         return etcd(node).map(EtcdBinary::hasV2Api).orElse(true)
-                && !"false".equals(live.lab().settings().variables(node.name()).get("ETCD_ENABLE_V2"));
+                && !"false".equals(live.spec().settings().variables(node.name()).get("ETCD_ENABLE_V2"));
     }
 
     /** Throws {@link LabException} if a node's etcd is unsupported or lacks one of its flags. */
     public void checkSettings(List<NodeSpec> nodes) {
         for (var node : nodes) {
-            etcd(node).ifPresent(it -> it.checkFlags(live.lab().settings().variables(node.name())));
+            etcd(node).ifPresent(it -> it.checkFlags(live.spec().settings().variables(node.name())));
         }
     }
 
@@ -36,9 +36,9 @@ public record LabEngine(LiveLab live) {
             return Optional.empty();
         }
         boolean v2WasOn = live.folder().saved(V2_WAS_ON).isPresent()
-                || live.lab().nodes().stream()
+                || live.spec().nodes().stream()
                         .anyMatch(it -> live.client(it).v2("/").toOptional().isPresent());
-        return live.lab().nodes().stream()
+        return live.spec().nodes().stream()
                 .flatMap(it -> live.client(it).clusterVersion().toOptional().stream())
                 .filter(it -> it.matches("3\\.[4-7]\\.0"))
                 .findFirst()
@@ -69,7 +69,7 @@ public record LabEngine(LiveLab live) {
     ShellCommand prepareLaunch(NodeSpec node, NodeConf conf) {
         var etcd = etcd(node);
         if (etcd.isEmpty()) {
-            return live.programs().turtled(live.lab(), live.driver().location(node));
+            return live.programs().turtled(live.spec(), live.driver().location(node));
         }
         if (conf.isSecured()) {
             live.certificates(node).writeDerCrl();

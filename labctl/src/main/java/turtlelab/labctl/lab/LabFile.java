@@ -27,7 +27,7 @@ public final class LabFile {
     private LabFile() {}
 
     /** The default lab of three turtles. */
-    public static Lab defaults() {
+    public static LabSpec defaults() {
         return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null, null).lab();
     }
 
@@ -52,7 +52,7 @@ public final class LabFile {
      *
      * @throws LabException when it cannot be read or describes no lab
      */
-    public static Lab read(Path file) {
+    public static LabSpec read(Path file) {
         if (!exists(file)) {
             throw LabException.invalid(
                     "there is no %s: `labctl init` writes a lab.yaml, --lab FILE names another file".formatted(file));
@@ -61,11 +61,11 @@ public final class LabFile {
     }
 
     /** Like {@link #read}, but from a text; the name is used in messages. */
-    static Lab parse(String name, String text) {
+    static LabSpec parse(String name, String text) {
         return lab(YamlFile.of(name, new DecodedText(text, true)));
     }
 
-    private static Lab lab(YamlFile file) {
+    private static LabSpec lab(YamlFile file) {
         return file.expand("nodes", NodeDraft::expand).as(Draft.class, Draft::lab);
     }
 
@@ -82,16 +82,16 @@ public final class LabFile {
             @Nullable Boolean tls,
             @Nullable String binary) {
 
-        Lab lab() {
+        LabSpec lab() {
             var drafts = requireNonNullElse(nodes, NodeDraft.THREE);
             var specs = NodeDraft.nodes(drafts);
             var binaries = new HashMap<String, String>();
-            binaries.compute(Lab.ALL_NODES, (_, _) -> binary);
+            binaries.compute(LabSpec.ALL_NODES, (_, _) -> binary);
             for (int i = 0; i < specs.size(); i++) {
                 var own = drafts.get(i).binary();
                 binaries.compute(specs.get(i).name(), (_, _) -> own);
             }
-            return new Lab(
+            return new LabSpec(
                     requireNonNullElse(driver, "local"),
                     requireNonNullElse(engine, binaries.isEmpty() ? Engine.TURTLED : Engine.ETCD),
                     requireNonNullElse(token, "etcd-cluster"),

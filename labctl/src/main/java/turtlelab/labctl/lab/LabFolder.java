@@ -75,7 +75,7 @@ public final class LabFolder {
     }
 
     /** The recorded lab, with the options it was created with; empty if there is none. */
-    public Optional<Lab> recorded() {
+    public Optional<LabSpec> recorded() {
         if (!isRecorded()) {
             return Optional.empty();
         }
@@ -90,7 +90,7 @@ public final class LabFolder {
     }
 
     /** Records that this lab exists here or is about to be created. */
-    public void record(Lab lab) {
+    public void record(LabSpec lab) {
         try {
             Files.createDirectories(path);
             AtomicFile.write(record(), LabRecord.format(lab));

@@ -9,22 +9,22 @@ import turtlelab.etcdctl.http.LightJson;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
- * The JSON form of a {@link Lab}. Every command reads it, so that is done without Jackson's data
+ * The JSON form of a {@link LabSpec}. Every command reads it, so that is done without Jackson's data
  * binding, whose set-up takes longer than most commands.
  */
 final class LabRecord {
 
     private LabRecord() {}
 
-    static String format(Lab lab) throws IOException {
+    static String format(LabSpec lab) throws IOException {
         return Writer.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(lab);
     }
 
     /** Throws {@link IllegalArgumentException} if the text is no valid record. */
-    static Lab parse(String text) {
+    static LabSpec parse(String text) {
         var json = LightJson.parse(text).orElse(LightJson.nothing());
         var ports = json.at("ports");
-        return new Lab(
+        return new LabSpec(
                 require(json, "driver"),
                 Engine.valueOf(require(json, "engine").toUpperCase(Locale.ROOT)),
                 require(json, "token"),

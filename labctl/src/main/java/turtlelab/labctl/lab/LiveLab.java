@@ -50,11 +50,11 @@ public final class LiveLab {
 
     private final Map<NodeSpec, LogOffset> launches = new ConcurrentHashMap<>();
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
-    private volatile Lab lab;
+    private volatile LabSpec spec;
 
     /** A lab with its state in this folder. */
-    public LiveLab(Lab lab, LabFolder folder, Driver driver, HostContext host) {
-        this.lab = lab;
+    public LiveLab(LabSpec spec, LabFolder folder, Driver driver, HostContext host) {
+        this.spec = spec;
         this.folder = folder;
         this.driver = driver;
         this.labCa = new LabCa(folder.certificates());
@@ -66,9 +66,9 @@ public final class LiveLab {
     }
 
     /** A lab with its state in this folder, on the driver it names, on this machine. */
-    public static LiveLab on(Lab lab, LabFolder folder) {
-        var driver = Drivers.open(lab.driver(), folder.path());
-        return new LiveLab(lab, folder, driver, HostContext.ofThisMachine());
+    public static LiveLab on(LabSpec spec, LabFolder folder) {
+        var driver = Drivers.open(spec.driver(), folder.path());
+        return new LiveLab(spec, folder, driver, HostContext.ofThisMachine());
     }
 
     /**
@@ -87,8 +87,8 @@ public final class LiveLab {
         }
     }
 
-    public Lab lab() {
-        return lab;
+    public LabSpec spec() {
+        return spec;
     }
 
     public LabFolder folder() {
@@ -123,11 +123,11 @@ public final class LiveLab {
      */
     public void prepare(Consumer<String> output) throws InterruptedException {
         if (driver.hasInstalledDaemon()) {
-            ProgramLocator.installed(lab);
+            ProgramLocator.installed(spec);
             return;
         }
-        engine().checkSettings(lab.nodes());
-        var preparation = programLocator.preparation(lab);
+        engine().checkSettings(spec.nodes());
+        var preparation = programLocator.preparation(spec);
         if (preparation.isPresent()) {
             int exit = shell.follow(preparation.get(), output);
             if (exit != 0) {
@@ -155,14 +155,14 @@ public final class LiveLab {
     private void writeConfig(NodeSpec node, BootstrapConfig bootstrap) {
         var location = driver.location(node);
         var shell = driver.shell(node);
-        shell.write(location.conf(), NodeConf.of(lab, driver, node, bootstrap).render());
+        shell.write(location.conf(), NodeConf.of(spec, driver, node, bootstrap).render());
         secure(node);
-        shell.write(location.stamp(), lab.engine().id() + "\n");
+        shell.write(location.stamp(), spec.engine().id() + "\n");
     }
 
     /** Installs certificates on a provisioned node of a TLS lab, unless it has them. */
     public void secure(NodeSpec node) {
-        if (lab.tls()) {
+        if (spec.tls()) {
             var conf = conf(node);
             if (!conf.isSecured()) {
                 driver.shell(node)
@@ -183,14 +183,14 @@ public final class LiveLab {
 
     /** The certificate and trust settings of one of the lab's clients. */
     public Tls tls(CertSubject subject) {
-        return lab.tls() && labCa.exists() ? labCa.tls(subject) : Tls.NONE;
+        return spec.tls() && labCa.exists() ? labCa.tls(subject) : Tls.NONE;
     }
 
     /** How labctl reaches all nodes' gateways, which reject a certificate with a common name. */
     public ClientConfig clientConfig() {
-        return clientConfig(lab.nodes())
+        return clientConfig(spec.nodes())
                 .with(new ClientCredentials(
-                        tls(CertSubject.CLIENT_NO_CN), tls(CertSubject.LABCTL_PEER), lab.tls(), login));
+                        tls(CertSubject.CLIENT_NO_CN), tls(CertSubject.LABCTL_PEER), spec.tls(), login));
     }
 
     private ClientConfig clientConfig(List<NodeSpec> nodes) {
@@ -202,7 +202,7 @@ public final class LiveLab {
     }
 
     /** A copy with another configuration, which is not recorded. */
-    public LiveLab withLab(Lab other) {
+    public LiveLab withSpec(LabSpec other) {
         return new LiveLab(other, folder, driver, host);
     }
 
@@ -210,15 +210,15 @@ public final class LiveLab {
      * Changes the configuration of an existing lab; nodes apply them at their next start. The
      * record is written last, so an interrupted change can be repeated.
      */
-    public synchronized void reconfigure(Lab updated) {
-        lab.nodes().stream().filter(this::isProvisioned).forEach(node -> reconfigure(node, updated.settings()));
-        lab = updated;
-        folder.record(lab);
+    public synchronized void reconfigure(LabSpec updated) {
+        spec.nodes().stream().filter(this::isProvisioned).forEach(node -> reconfigure(node, updated.settings()));
+        spec = updated;
+        folder.record(spec);
     }
 
     private void reconfigure(NodeSpec node, LabSettings settings) {
         var now = conf(node);
-        var before = lab.settings().variables(node.name());
+        var before = spec.settings().variables(node.name());
         var then = now.reconfigured(before, settings.variables(node.name()));
         if (!then.equals(now)) {
             driver.shell(node).write(driver.location(node).conf(), then.render());
@@ -249,20 +249,21 @@ public final class LiveLab {
     }
 
     private synchronized void register(NodeSpec node) {
-        if (lab.nodes().contains(node)) {
+        if (spec.nodes().contains(node)) {
             return;
         }
-        var nodes = new ArrayList<>(lab.nodes());
+        var nodes = new ArrayList<>(spec.nodes());
         nodes.add(node);
-        lab = lab.withNodes(nodes);
-        folder.record(lab);
+        spec = spec.withNodes(nodes);
+        folder.record(spec);
     }
 
     /** Removes a node and all its files from the lab; its daemon must have been stopped. */
     public synchronized void remove(NodeSpec node) {
         destroy(List.of(node));
-        lab = lab.withNodes(lab.nodes().stream().filter(it -> !it.equals(node)).toList());
-        folder.record(lab);
+        spec = spec.withNodes(
+                spec.nodes().stream().filter(it -> !it.equals(node)).toList());
+        folder.record(spec);
     }
 
     /** Reads the node's settings file. */
@@ -274,14 +275,14 @@ public final class LiveLab {
     /** Starts the node's daemon on its existing data, unless it is running. */
     public void launch(NodeSpec node) {
         if (hasLocalFiles(node)) {
-            var refusal = lab.engine().dataDirError(driver.location(node).data());
+            var refusal = spec.engine().dataDirError(driver.location(node).data());
             if (refusal.isPresent()) {
                 throw LabException.refused(refusal.get());
             }
             LabRelocation.updatePaths(driver.location(node).conf(), folder.path());
             launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
         }
-        var daemon = driver.hasInstalledDaemon() ? ProgramLocator.installed(lab) : daemon(node);
+        var daemon = driver.hasInstalledDaemon() ? ProgramLocator.installed(spec) : daemon(node);
         driver.launch(node, JitSetting.apply(daemon, folder, System.getenv()));
     }
 
@@ -290,7 +291,7 @@ public final class LiveLab {
         var command = engine().prepareLaunch(node, conf);
         var environment = new HashMap<>(command.environment());
         environment.putAll(
-                faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), lab.ports()));
+                faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), spec.ports()));
         return command.with(environment);
     }
 
@@ -338,22 +339,22 @@ public final class LiveLab {
 
     /** The node's advertised peer and client URLs. */
     public NodeUrls urls(NodeSpec node) {
-        return NodeUrls.of(lab, driver, node);
+        return NodeUrls.of(spec, driver, node);
     }
 
     /** The URL at which clients on this machine reach the node. */
     public String endpoint(NodeSpec node) {
-        return lab.url(driver.endpoint(node, lab.ports().client()));
+        return spec.url(driver.endpoint(node, spec.ports().client()));
     }
 
     /** Translates a member's advertised URL to the one reachable from this host. */
     public String route(String advertised) {
-        return NodeUrls.route(lab, driver, advertised);
+        return NodeUrls.route(spec, driver, advertised);
     }
 
     /** All client endpoints, in the format of {@code ETCDCTL_ENDPOINTS}. */
     public String endpoints() {
-        return String.join(",", lab.nodes().stream().map(this::endpoint).toList());
+        return String.join(",", spec.nodes().stream().map(this::endpoint).toList());
     }
 
     public NodeClient client(NodeSpec node) {

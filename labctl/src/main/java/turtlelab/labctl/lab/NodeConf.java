@@ -27,7 +27,7 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     /** The settings of one node of the lab. */
-    public static NodeConf of(Lab lab, Driver driver, NodeSpec node, BootstrapConfig bootstrap) {
+    public static NodeConf of(LabSpec lab, Driver driver, NodeSpec node, BootstrapConfig bootstrap) {
         var place = driver.location(node);
         var urls = NodeUrls.of(lab, driver, node);
         var peerHosts = Stream.concat(Stream.of(place.address()), driver.natAddress(node).stream())
@@ -54,7 +54,7 @@ public record NodeConf(Map<String, String> settings) {
         return new NodeConf(settings);
     }
 
-    private static String listenUrls(Lab lab, List<String> hosts, int port) {
+    private static String listenUrls(LabSpec lab, List<String> hosts, int port) {
         return hosts.stream().map(host -> lab.url(host + ":" + port)).collect(Collectors.joining(","));
     }
 

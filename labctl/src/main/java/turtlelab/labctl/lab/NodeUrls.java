@@ -8,7 +8,7 @@ import turtlelab.drivers.api.NodeSpec;
 public record NodeUrls(String client, String peer) {
 
     /** The URLs of a node of this lab on this driver. */
-    public static NodeUrls of(Lab lab, Driver driver, NodeSpec node) {
+    public static NodeUrls of(LabSpec lab, Driver driver, NodeSpec node) {
         var address = driver.location(node).address();
         return new NodeUrls(
                 lab.url(address + ":" + lab.ports().client()),
@@ -19,7 +19,7 @@ public record NodeUrls(String client, String peer) {
      * Translates an advertised URL to the one reachable from this host. They differ if ports are
      * forwarded; an unknown URL is returned unchanged.
      */
-    static String route(Lab lab, Driver driver, String advertised) {
+    static String route(LabSpec lab, Driver driver, String advertised) {
         for (var node : lab.nodes()) {
             for (int port : List.of(lab.ports().client(), lab.ports().peer())) {
                 if (advertised.equals(lab.url(driver.location(node).address() + ":" + port))) {

@@ -112,7 +112,7 @@ public final class ProgramLocator {
     }
 
     /** The command that builds the daemon before its start; empty if none is needed. */
-    public Optional<ShellCommand> preparation(Lab lab) {
+    public Optional<ShellCommand> preparation(LabSpec lab) {
 
         return switch (lab.engine()) {
             case TURTLED -> buildCommand(turtled());
@@ -131,7 +131,7 @@ public final class ProgramLocator {
     }
 
     /** The command that starts a node's turtled. */
-    ShellCommand turtled(Lab lab, NodeLocation location) {
+    ShellCommand turtled(LabSpec lab, NodeLocation location) {
         return ShellCommand.of(
                         turtled().toString(), "--env-file", location.conf().toString())
                 .with(environment(lab));
@@ -190,7 +190,7 @@ public final class ProgramLocator {
      *
      * @throws LabException if the lab's engine is not the installed one
      */
-    static ShellCommand installed(Lab lab) {
+    static ShellCommand installed(LabSpec lab) {
         if (lab.engine() != Engine.TURTLED) {
             throw LabException.invalid(("engine %s: the nodes of the driver %s have only turtled installed;"
                             + " use --engine turtled, or --driver local")
@@ -199,7 +199,7 @@ public final class ProgramLocator {
         return ShellCommand.of("turtled").with(environment(lab));
     }
 
-    private static Map<String, String> environment(Lab lab) {
+    private static Map<String, String> environment(LabSpec lab) {
         return Map.of("TURTLED_HEAP", lab.heap(), LabSocket.VARIABLE, "on");
     }
 

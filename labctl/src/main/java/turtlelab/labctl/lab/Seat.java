@@ -41,7 +41,7 @@ public record Seat(int number) {
      *
      * @throws LabException if its nodes are VMs
      */
-    public Lab applyTo(Lab lab) {
+    public LabSpec applyTo(LabSpec lab) {
         if (UNSUPPORTED_DRIVERS.contains(lab.driver())) {
             throw LabException.invalid("the driver %s has no seats: give each lab a folder and a LAB_NET of its own"
                     .formatted(lab.driver()));

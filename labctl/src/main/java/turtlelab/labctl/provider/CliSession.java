@@ -8,9 +8,9 @@ import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.lab.FaultDaemonProcess;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.registry.LabRegistry;
@@ -62,7 +62,7 @@ public record CliSession(
     }
 
     /** Whether the lab's machines run without hardware virtualization. */
-    public boolean emulates(Lab lab) {
+    public boolean emulates(LabSpec lab) {
         return lab.driver().equals(VagrantDriver.NAME) && "none".equals(environment.get("LAB_ACCELERATION"));
     }
 

@@ -43,10 +43,10 @@ public final class ClientVariables {
     public static Map<String, String> of(LiveLab lab) {
         var variables = new LinkedHashMap<String, String>();
         variables.put("LAB_DIR", lab.folder().path().resolveSibling("").toString());
-        var names = lab.lab().nodes().stream().map(NodeSpec::name).toList();
+        var names = lab.spec().nodes().stream().map(NodeSpec::name).toList();
         variables.put("LAB_NODES", String.join(",", names));
         variables.put(ENDPOINTS, lab.endpoints());
-        if (lab.lab().tls()) {
+        if (lab.spec().tls()) {
             var files = lab.authority().files(CertSubject.ROOT);
             variables.put(CACERT, files.caFile());
             variables.put(CERT, files.certificate());

@@ -6,7 +6,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -23,7 +23,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
-    private Optional<Lab> adopt() {
+    private Optional<LabSpec> adopt() {
         if ((!location.hasFile() && location.machines().isEmpty())
                 || session.seat().isPresent()) {
             return Optional.empty();
@@ -47,7 +47,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** Whether this folder has Vagrant machines that are not this lab's. */
-    public boolean hasOtherMachines(Lab lab) {
+    public boolean hasOtherMachines(LabSpec lab) {
         return !lab.driver().equals(VagrantDriver.NAME) && location.machines().isPresent();
     }
 
@@ -57,8 +57,8 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** The lab of the file, the environment and the options, even if another one exists. */
-    public Lab describe(Optional<Integer> count) {
-        var lab = location.lab();
+    public LabSpec describe(Optional<Integer> count) {
+        var lab = location.spec();
         if (location.machines().isPresent()) {
             lab = lab.withDriver(VagrantDriver.NAME);
         }
@@ -84,7 +84,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */
-    private static Lab onNetwork(Lab lab, String network) {
+    private static LabSpec onNetwork(LabSpec lab, String network) {
         if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
             throw LabException.invalid(
                     "LAB_NET=%s in the environment: use three numbers, such as 192.168.56".formatted(network));
@@ -101,7 +101,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         return Optional.ofNullable(turtles).map(Integer::valueOf);
     }
 
-    private Lab checked(Lab existing) {
+    private LabSpec checked(LabSpec existing) {
         if (engine.isPresent() && engine.get() != existing.engine()) {
             throw conflict("engine " + existing.engine());
         }
@@ -112,7 +112,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         return existing;
     }
 
-    private static void checkCount(Lab existing, int count) {
+    private static void checkCount(LabSpec existing, int count) {
         if (existing.nodes().size() != count) {
             throw conflict("%d nodes".formatted(existing.nodes().size()));
         }
@@ -124,7 +124,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
                 "this lab was created with %s: run `labctl down` first, which removes its data".formatted(how));
     }
 
-    private LiveLab live(Lab lab) {
+    private LiveLab live(LabSpec lab) {
 
         var folder = location.folder();
         var opened = session.drivers().open(lab.driver(), folder.path());

@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantFolder;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.Seat;
 
 /**
@@ -59,7 +59,7 @@ public record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
      *
      * @throws LabException if the file is unreadable or misnamed
      */
-    public Lab lab() {
+    public LabSpec spec() {
         if (isNamed || hasFile()) {
             return LabFile.read(file);
         }

@@ -1,26 +1,39 @@
 package turtlelab.labctl.provider;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.MachineReset;
+import turtlelab.labctl.fault.action.KillFault;
+import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.AddNodeAction;
+import turtlelab.labctl.lab.action.DataSwapAction;
 import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.ForceNewCluster;
+import turtlelab.labctl.lab.action.HealthWaiter;
+import turtlelab.labctl.lab.action.ReplaceAction;
+import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * The operations on one lab, for commands, steps and lessons. All are idempotent, and fail with a
- * {@link LabException} that names the fix. Used by one thread at a time.
+ * The interface of labctl's core: the operations on one lab, for commands, steps, lessons and tools. No other class
+ * outside the core uses a probe, an injector or an action. An interrupted operation continues when it is repeated, and
+ * a failed one throws a {@link LabException} that names the fix. Used by one thread at a time.
  */
 public final class LabProvider {
 
@@ -28,13 +41,45 @@ public final class LabProvider {
     private final ProgressReporter progress;
     private final Duration timeout;
     private final FaultInjector faults;
+    private final ClusterProbe probe;
 
     /** Creates a provider whose nodes have this long to start or stop. */
     public LabProvider(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
         this.timeout = timeout;
+        this.probe = new ClusterProbe(lab);
         this.faults = new FaultInjector(lab, progress);
+    }
+
+    /** A provider that shows no progress, with the default timeout. */
+    public static LabProvider of(LiveLab lab) {
+        return of(lab, ProgressReporter.silent());
+    }
+
+    /** A provider with the default timeout. */
+    public static LabProvider of(LiveLab lab, ProgressReporter progress) {
+        return new LabProvider(lab, progress, defaultTimeout(lab));
+    }
+
+    /** How long the nodes of this lab usually get to start or stop. */
+    public static Duration defaultTimeout(LiveLab lab) {
+        return Duration.ofSeconds(lab.driver() instanceof MachineDriver ? 240 : 60);
+    }
+
+    /** Creates the nodes and their settings, and starts nothing. */
+    public void provision() throws InterruptedException {
+        new UpAction(lab, progress, timeout).provisionAll();
+    }
+
+    /** Gives the nodes of a new lab the data of a snapshot; {@link #create} then starts them. */
+    public void restore(Path snapshot, long bumpedRevisions) throws InterruptedException {
+        new RestoreAction(lab, progress).from(snapshot, bumpedRevisions);
+    }
+
+    /** Creates and starts a new lab without a relay, and returns once each node is healthy. */
+    public void create() throws InterruptedException {
+        new UpAction(lab, progress, timeout).run();
     }
 
     /** Creates and starts what is missing, and returns once the nodes form one healthy cluster. */
@@ -45,8 +90,38 @@ public final class LabProvider {
 
     /** Starts these nodes, and waits until they are healthy or known to lack a quorum. */
     public void start(List<NodeSpec> nodes) throws InterruptedException {
-        new StartAction(lab, progress, timeout).run(nodes);
+        startNodes(nodes);
         requireOneCluster();
+    }
+
+    /** The same for a caller that times the start or expects a split: the nodes are not compared afterwards. */
+    public void startNodes(List<NodeSpec> nodes) throws InterruptedException {
+        new StartAction(lab, progress, timeout).run(nodes);
+    }
+
+    /** Waits until these launched nodes are healthy. */
+    public void awaitHealthy(List<NodeSpec> nodes) throws InterruptedException {
+        new HealthWaiter(lab, progress, timeout).await(nodes);
+    }
+
+    /**
+     * Grows the cluster by a node of this name.
+     *
+     * @param asLearner whether it votes only after it has caught up
+     * @param startDelay the time between adding the member and starting it
+     */
+    public NodeSpec add(String name, boolean asLearner, Duration startDelay) throws InterruptedException {
+        return new AddNodeAction(lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout)).run(name);
+    }
+
+    /** Deletes the node's data, and makes it a new member of the cluster. */
+    public void replace(NodeSpec node) throws InterruptedException {
+        new ReplaceAction(lab, progress, timeout).run(node);
+    }
+
+    /** Gives one stopped node a copy of a restored data dir, and keeps its old data. */
+    public void swapData(List<NodeSpec> nodes, Path restored) throws InterruptedException {
+        new DataSwapAction(lab, progress).run(nodes, restored);
     }
 
     /** Starts one node as a cluster of its own, after permanent quorum loss. */
@@ -64,8 +139,84 @@ public final class LabProvider {
         new DownAction(lab, progress, timeout).run();
     }
 
+    /** Deletes the cluster's data and faults, and keeps its machines. */
+    public void resetMachines() throws InterruptedException {
+        new MachineReset(lab, progress).run();
+    }
+
+    /** Takes a snapshot of the cluster, in which a read has confirmed the health of each node. */
     public LabStatus probe() throws InterruptedException {
-        return new ClusterProbe(lab).probe();
+        return probe.probe();
+    }
+
+    /** The same with the reports of only these nodes. */
+    public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
+        return probe.probe(nodes);
+    }
+
+    /** Probes one node, without regard to the others. */
+    public NodeReport probe(NodeSpec node) {
+        return probe.probe(node);
+    }
+
+    /** Takes a snapshot without those reads, which causes no Raft traffic. */
+    public LabStatus probeRoles() throws InterruptedException {
+        return probe.probeRoles();
+    }
+
+    /** Asks a starting node only for the read. */
+    public NodeReport probeHealth(NodeSpec node) throws InterruptedException {
+        return probe.probeHealth(List.of(node)).reports().getFirst();
+    }
+
+    /** Takes a snapshot, after waiting a few seconds for an election or a busy node if need be. */
+    public LabStatus settle() throws InterruptedException {
+        return probe.settle();
+    }
+
+    /** The same with another limit for the wait. */
+    public LabStatus settle(Duration limit) throws InterruptedException {
+        return probe.settle(limit);
+    }
+
+    /** The number of clusters that the running nodes of this snapshot form. */
+    public int countClusters(LabStatus status) throws InterruptedException {
+        return probe.countClusters(status);
+    }
+
+    /** How many nodes at these client URLs are outside the main cluster, for a lab of another user. */
+    public static int countOutsiders(List<String> urls, Duration limit) throws InterruptedException {
+        return ClusterProbe.countOutsiders(urls, limit);
+    }
+
+    /** The error that ended a stopped node; empty if a signal did. */
+    public Optional<String> readExitError(NodeSpec node) {
+        return probe.readExitError(node);
+    }
+
+    /** Ends the node's process with SIGKILL. */
+    public void kill(NodeSpec node) throws InterruptedException {
+        new KillFault(lab, node).inject();
+    }
+
+    /** Suspends the node's process with SIGSTOP. */
+    public void pause(NodeSpec node) throws InterruptedException {
+        new PauseFault(lab, node).inject();
+    }
+
+    /** Continues the node's process, if it is paused. */
+    public void resume(NodeSpec node) throws InterruptedException {
+        new PauseFault(lab, node).heal();
+    }
+
+    /** The active faults, oldest first, without the hidden ones. */
+    public List<Fault> activeFaults() {
+        return faults.active();
+    }
+
+    /** Injects a fault of an incident, which is not listed and is healed only when named. */
+    public Fault injectHidden(FaultSpec spec) throws InterruptedException {
+        return faults.addHidden(spec);
     }
 
     /**
@@ -88,6 +239,6 @@ public final class LabProvider {
     }
 
     private void requireOneCluster() throws InterruptedException {
-        new ClusterProbe(lab).probeRoles().requireOneCluster();
+        probe.probeRoles().requireOneCluster();
     }
 }

@@ -31,7 +31,7 @@ final class ClusterInspector implements Closeable {
     /** Nodes that have no socket yet, or none any more, are left out. */
     static ClusterInspector of(LiveLab lab) {
         var inspector = new ClusterInspector(lab);
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             if (lab.process(node).filter(it -> !it.paused()).isPresent()) {
                 inspector.connect(node);
             }
@@ -94,7 +94,7 @@ final class ClusterInspector implements Closeable {
         long before = Clock.SYSTEM.nanos();
         var reports = poll();
         long after = Clock.SYSTEM.nanos();
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             var name = node.name();
             var report = reports.get(name);
             if (lab.process(node).isPresent() && lab.faultDaemon().relayModeOf(node) == RelayMode.NONE) {
@@ -115,7 +115,7 @@ final class ClusterInspector implements Closeable {
         if (!timing.followsLab() || timing.machine() - before < 0 || timing.machine() - after > 0) {
             throw refusal("%s does not follow the lab clock", name, "`labctl restart " + name + "`");
         }
-        var nodes = lab.lab().nodes().stream().map(NodeSpec::name).toList();
+        var nodes = lab.spec().nodes().stream().map(NodeSpec::name).toList();
         for (var member : report.names().values()) {
             if (!nodes.contains(member)) {
                 throw refusal("the member %s is not a node of this lab", member, "removing it");

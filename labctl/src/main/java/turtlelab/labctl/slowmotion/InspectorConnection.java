@@ -24,7 +24,7 @@ interface InspectorConnection extends Closeable {
 
     /** Whether the node has a Raft inspector that is reachable from here. */
     static boolean isAvailable(LiveLab lab, NodeSpec node) {
-        return lab.lab().engine() == Engine.TURTLED
+        return lab.spec().engine() == Engine.TURTLED
                 && (lab.hasLocalFiles(node) || lab.driver() instanceof MachineDriver);
     }
 

@@ -44,7 +44,7 @@ final class RaftStatusSource implements LabEventSource {
             while (true) {
                 var now = lab.get();
                 threads.values().removeIf(it -> !it.isAlive());
-                for (var node : now.lab().nodes()) {
+                for (var node : now.spec().nodes()) {
                     if (!threads.containsKey(node) && InspectorConnection.isAvailable(now, node)) {
                         var emitter = new RaftEventEmitter(node.name(), names, listener);
                         Runnable work = () -> followNode(now, node, emitter);

@@ -49,7 +49,7 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
     }
 
     private void emit(TrafficObserver.Update traffic, Map<Long, MessageEvent> held, Consumer<LabEvent> listener) {
-        var nodes = lab.get().lab().nodes().stream().map(NodeSpec::name).toList();
+        var nodes = lab.get().spec().nodes().stream().map(NodeSpec::name).toList();
         Predicate<RelayLink> isOurs = it -> nodes.contains(it.from()) && nodes.contains(it.to());
         for (var message : traffic.messages()) {
             if (held.remove(message.number()) != null || isOurs.test(message.link())) {

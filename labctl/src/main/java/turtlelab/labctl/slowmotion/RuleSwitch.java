@@ -23,7 +23,7 @@ public record RuleSwitch(LiveLab lab) {
     /** Marks the data directories as those of a challenge, before any node has run. */
     public void prepare() {
         try {
-            for (var node : lab.lab().nodes()) {
+            for (var node : lab.spec().nodes()) {
                 new ChallengeData(lab.driver().location(node).data()).mark();
             }
         } catch (IOException e) {
@@ -36,7 +36,7 @@ public record RuleSwitch(LiveLab lab) {
      */
     public void turnOff(SafetyRule rule) {
         lab.folder().save(KEY, rule.toString());
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             if (lab.process(node).filter(it -> !it.paused()).isPresent()) {
                 send(node, rule);
             }

@@ -23,7 +23,7 @@ public record SlowMotionMessages(LiveLab lab) {
 
     /** Why this lab's engine, driver or relay mode rules out slow motion. */
     public Optional<String> unsupportedReason() {
-        if (lab.lab().engine() != Engine.TURTLED) {
+        if (lab.spec().engine() != Engine.TURTLED) {
             return Optional.of("Only turtled can be slowed down: `labctl up --engine turtled`." + VIEW_HINT);
         }
         if (!isPossibleOn(lab.driver())) {
@@ -52,7 +52,7 @@ public record SlowMotionMessages(LiveLab lab) {
         if (clockSpeed == ClockSpeed.FULL) {
             return headline(clockSpeed);
         }
-        if (lab.lab().tls()) {
+        if (lab.spec().tls()) {
             return headline(clockSpeed) + " Messages are encrypted, so they pass unseen and at once.";
         }
         return headline(clockSpeed)

@@ -16,7 +16,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("cli"),
             List.of("teach"),
             List.of("slowmotion"),
-            List.of("bench", "check", "compare", "doctor", "install", "quorum"),
+            List.of("bench", "check", "compare", "doctor", "install", "quorum", "scenario"),
             List.of("dns", "discovery", "join", "auto"),
             List.of("provider"),
             List.of("fault"),

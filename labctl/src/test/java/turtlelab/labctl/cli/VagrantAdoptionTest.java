@@ -78,7 +78,7 @@ class VagrantAdoptionTest {
     @Test
     void underVirtualBoxNodesListenOnTheNatAddressAndAreDialedOnLoopback() {
         var live = LiveLab.on(LabFile.defaults().withDriver("vagrant").onNetwork("10.232.7"), state());
-        var conf = NodeConf.of(live.lab(), live.driver(), live.lab().node("turtle1"), BootstrapConfig.joining(""));
+        var conf = NodeConf.of(live.spec(), live.driver(), live.spec().node("turtle1"), BootstrapConfig.joining(""));
         assertThat(conf.settings())
                 .containsEntry("ETCD_LISTEN_PEER_URLS", "http://10.232.7.2:2380,http://10.0.2.15:2380")
                 .containsEntry("ETCD_ADVERTISE_CLIENT_URLS", "http://10.232.7.2:2379");

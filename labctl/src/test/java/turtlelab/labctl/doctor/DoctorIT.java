@@ -16,8 +16,8 @@ import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
@@ -29,7 +29,7 @@ class DoctorIT {
 
     private final TestNetwork network = TestNetwork.allocate();
 
-    private List<Diagnostic> examine(Lab lab, ProgramLocator programLocator) {
+    private List<Diagnostic> examine(LabSpec lab, ProgramLocator programLocator) {
         var host = new LiveLab.HostContext(programLocator, Clock.SYSTEM);
         var state = new LabFolder(folder.resolve(LabFolder.NAME));
         return new Doctor(new LiveLab(lab, state, new RecordingDriver(), host), Map.of()).examine();

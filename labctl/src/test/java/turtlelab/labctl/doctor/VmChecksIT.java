@@ -20,7 +20,7 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.Ports;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
@@ -86,7 +86,7 @@ class VmChecksIT {
     private List<Diagnostic> findings(String box, String network) {
         var node = new NodeSpec("turtle1", "127.0.0.2", network + ".2");
         var other = new NodeSpec("turtle2", "127.0.0.3", network + ".3");
-        var lab = new Lab("vagrant", Engine.TURTLED, "token", "256m", Ports.STANDARD, box, List.of(node, other));
+        var lab = new LabSpec("vagrant", Engine.TURTLED, "token", "256m", Ports.STANDARD, box, List.of(node, other));
         var live = TestLabs.live(lab, new RecordingDriver(), project);
         return new VmChecks(live, environment, root, host, arm).findings();
     }

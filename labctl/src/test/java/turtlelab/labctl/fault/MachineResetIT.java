@@ -30,7 +30,7 @@ class MachineResetIT {
 
         assertThat(driver.running()).isEmpty();
         assertThat(driver.acts).noneMatch(it -> it.matches("(destroy|launch) .*"));
-        assertThat(lab.lab().nodes()).noneMatch(lab::isProvisioned);
+        assertThat(lab.spec().nodes()).noneMatch(lab::isProvisioned);
         assertThat(new FaultStore(lab.faultDaemon()).read().faults()).isEmpty();
         up.run();
         assertThat(driver.running()).hasSize(3);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.StartsCluster;
-import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.render.ExitCodes;
 
 /**
  * The seventeen cases of elastic-etcd's end-to-end tests, on real etcd: each strategy bootstraps a

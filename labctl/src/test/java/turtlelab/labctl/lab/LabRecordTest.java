@@ -13,13 +13,13 @@ import turtlelab.labctl.setting.LabSettings;
 
 class LabRecordTest {
 
-    private static Lab labWithEveryField() {
+    private static LabSpec labWithEveryField() {
         var box = JsonNodeFactory.instance
                 .objectNode()
                 .put("url", "file:///a.box")
                 .put("name", "a");
         var settings = LabSettings.NONE.with("snapshot-count", "7").with("turtle2:log-level", "debug");
-        return new Lab(
+        return new LabSpec(
                 "netns",
                 Engine.ETCD,
                 "tökén",

@@ -11,7 +11,7 @@ import turtlelab.labctl.fixture.TestLabs;
 
 class NodeConfTest {
 
-    private final Lab lab = TestLabs.threeTurtles();
+    private final LabSpec lab = TestLabs.threeTurtles();
     private final RecordingDriver driver = new RecordingDriver();
     private final NodeConf conf =
             NodeConf.of(lab, driver, lab.node("turtle1"), BootstrapConfig.newCluster(lab, driver));

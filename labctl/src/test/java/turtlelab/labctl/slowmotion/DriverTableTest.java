@@ -54,7 +54,7 @@ class DriverTableTest {
         rows.add(row("`up --from`", lab -> RestoreAction.isPossibleOn(lab.driver())));
         rows.add(row(
                 "Raft logs in `view`",
-                lab -> InspectorConnection.isAvailable(lab, lab.lab().node("turtle1"))));
+                lab -> InspectorConnection.isAvailable(lab, lab.spec().node("turtle1"))));
         rows.add(row("slow motion, messages in `view`", lab -> SlowMotionMessages.isPossibleOn(lab.driver())));
         var faults = new LinkedHashMap<String, List<String>>();
         for (var kind : FaultKind.values()) {

@@ -11,10 +11,10 @@ import turtlelab.common.base.ShutdownHook;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.auto.AutoClusterDemo;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl auto demo}. */
 @Command(

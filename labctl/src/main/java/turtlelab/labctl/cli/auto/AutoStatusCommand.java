@@ -8,9 +8,9 @@ import turtlelab.common.base.Json;
 import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.labctl.auto.AutoClusterClient.Snapshot;
 import turtlelab.labctl.auto.HostRow;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl auto status}. */

@@ -3,9 +3,9 @@ package turtlelab.labctl.cli.auto;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl auto volunteer}. */
 @Command(

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.lab.LabCertificates;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl certs}. */
 @Command(

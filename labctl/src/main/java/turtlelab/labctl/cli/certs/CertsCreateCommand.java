@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.lab.LabCertificates;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl certs create}. */
 @Command(

@@ -6,10 +6,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl certs env}. */
 @Command(

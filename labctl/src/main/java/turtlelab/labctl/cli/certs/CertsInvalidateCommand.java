@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cert.CertDefect;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.lab.LabCertificates;
 
 /** {@code labctl certs invalidate}. */
 @Command(

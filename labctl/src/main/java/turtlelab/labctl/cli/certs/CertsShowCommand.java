@@ -13,10 +13,10 @@ import turtlelab.common.base.Json;
 import turtlelab.common.text.Printable;
 import turtlelab.common.tls.CertificateInfo;
 import turtlelab.labctl.cert.CertStatus;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl certs show}. */

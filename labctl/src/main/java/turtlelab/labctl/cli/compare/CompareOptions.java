@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.labctl.compare.ComparisonReport;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.ProgressReporter;
 

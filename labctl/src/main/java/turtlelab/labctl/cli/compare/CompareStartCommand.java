@@ -4,9 +4,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.compare.StartupComparison;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl compare start}. */
 @Command(

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.journal.ConsoleLog;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** The command box of one lab. Commands outlive the page that typed them, within limits. */
@@ -110,7 +110,7 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
                     .names());
         }
         options.find().ifPresent(lab -> {
-            for (var node : lab.lab().nodes()) {
+            for (var node : lab.spec().nodes()) {
                 values.add(node.name());
                 values.add(lab.endpoint(node));
                 values.add(lab.urls(node).peer());

@@ -24,11 +24,11 @@ import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.cli.lesson.CliLessonContext;
-import turtlelab.labctl.cli.support.ErrorPrinter;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ErrorPrinter;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.teach.lesson.ExerciseTools;
 import turtlelab.labctl.tools.ToolInstaller;
@@ -139,7 +139,7 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
         }
         if (lab.isPresent()
                 && command.name().equals("labctl add")
-                && lab.get().lab().nodes().size() >= ValueRule.MAX_NODES) {
+                && lab.get().spec().nodes().size() >= ValueRule.MAX_NODES) {
             throw new RefusedLineException("a lab has at most " + ValueRule.MAX_NODES + " nodes here");
         }
         if (lab.isPresent()

@@ -9,9 +9,9 @@ import picocli.CommandLine.Option;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl discovery new}. */
 @Command(

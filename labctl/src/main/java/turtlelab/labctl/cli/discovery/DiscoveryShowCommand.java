@@ -7,8 +7,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
 import turtlelab.common.discovery.DiscoveryListing;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl discovery show}. */

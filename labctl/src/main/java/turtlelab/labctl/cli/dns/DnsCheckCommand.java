@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsConsistencyCheck;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns check}. */
 @Command(

@@ -9,7 +9,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
@@ -17,6 +16,7 @@ import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.dns.DnsCluster;
 import turtlelab.labctl.dns.StaleRecords;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns-cluster create}. */
 @Command(
@@ -86,7 +86,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
         try (var progress = run.session().progress(INTERRUPT_HINT)) {
             new DnsCluster(lab, dns.provider(run), domain, progress).create(plan);
         }
-        lab.lab()
+        lab.spec()
                 .nodes()
                 .forEach(node -> run.print(node.name() + " " + lab.urls(node).client()));
         return ExitCodes.OK;
@@ -95,11 +95,11 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
     /** Assigns unique names, so that a rebuilt cluster never reuses those of an earlier one. */
     private LiveLab withUniqueNames(LiveLab planned) {
         var nodes = new ArrayList<NodeSpec>();
-        for (var node : planned.lab().nodes()) {
+        for (var node : planned.spec().nodes()) {
             nodes.add(new NodeSpec(StaleRecords.newName(), node.local(), node.vm()));
         }
         return new LiveLab(
-                planned.lab().withNodes(nodes),
+                planned.spec().withNodes(nodes),
                 planned.folder(),
                 planned.driver(),
                 run.session().context());

@@ -4,12 +4,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsCluster;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.dns.StaleRecords;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns-cluster destroy}. */
 @Command(

@@ -7,9 +7,9 @@ import org.xbill.DNS.SRVRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns rm}. */
 @Command(

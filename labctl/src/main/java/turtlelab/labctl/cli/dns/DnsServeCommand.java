@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
@@ -19,6 +18,7 @@ import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns serve}. */
 @Command(

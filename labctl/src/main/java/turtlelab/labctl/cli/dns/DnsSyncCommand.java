@@ -13,11 +13,11 @@ import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.EndpointsOption;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsSync;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns sync}. */
 @Command(

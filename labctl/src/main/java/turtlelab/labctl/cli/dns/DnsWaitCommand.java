@@ -8,13 +8,13 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsReadinessCheck;
 import turtlelab.labctl.dns.DnsReadinessCheck.Observer;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns wait}. */
 @Command(
@@ -90,7 +90,7 @@ final class DnsWaitCommand implements Callable<Integer> {
     }
 
     private List<Observer> nodes(LiveLab live) {
-        return live.lab().nodes().stream()
+        return live.spec().nodes().stream()
                 .map(node -> Optional.of(live.driver().location(node).address()))
                 .map(address -> new Observer(address.get(), options.dns(address)))
                 .toList();

@@ -27,9 +27,9 @@ import turtlelab.checker.report.TextReport;
 import turtlelab.checker.result.CheckVerdict;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.CtrlCHandler;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl check}. */
 @Command(

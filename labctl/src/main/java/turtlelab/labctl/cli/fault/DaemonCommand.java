@@ -5,10 +5,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ExitCodes;
 
 /** A base for commands that act on the daemon of each named node, and print the result. */
 abstract class DaemonCommand implements Callable<Integer> {

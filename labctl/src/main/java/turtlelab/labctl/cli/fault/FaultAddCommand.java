@@ -14,15 +14,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.QuorumAtRiskException;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
-import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl fault add}. */
 @Command(
@@ -98,15 +97,15 @@ final class FaultAddCommand implements Callable<Integer> {
                 + formatOption("jitter", jitter)
                 + formatOption("every", every)
                 + (clients ? " --clients" : ""));
-        var faultInjector = new FaultInjector(options.existing(), ProgressReporter.silent());
+        var provider = LabProvider.of(options.existing());
         Fault fault;
         try {
-            fault = hidden ? faultInjector.addHidden(spec) : faultInjector.add(spec, force);
+            fault = hidden ? provider.injectHidden(spec) : provider.inject(spec, force);
         } catch (QuorumAtRiskException e) {
             if (!confirm(e.warning())) {
                 throw e;
             }
-            fault = faultInjector.add(spec, true);
+            fault = provider.inject(spec, true);
         }
         var streams = options.session().streams();
         streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : FaultPrinter.line(fault, fault.since()));

@@ -7,15 +7,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.ClientEndpoints;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl fault heal}. */
 @Command(
@@ -53,7 +53,7 @@ final class FaultHealCommand implements Callable<Integer> {
         }
         List<Fault> healed;
         try (var progress = options.session().progress("`labctl fault heal --all` continues.")) {
-            healed = new FaultInjector(lab, progress).heal(filter);
+            healed = LabProvider.of(lab, progress).heal(filter);
         }
         var out = options.session().streams().out();
         healed.forEach(it -> out.printf("fault %d is healed: %s%n", it.id(), it.words()));
@@ -76,7 +76,7 @@ final class FaultHealCommand implements Callable<Integer> {
         var name = args.getLast();
         var node = new ClientEndpoints(lab).names().contains(name)
                 ? name
-                : lab.lab().node(name).name();
+                : lab.spec().node(name).name();
         return it -> it.kind() == kind && it.targets(node);
     }
 

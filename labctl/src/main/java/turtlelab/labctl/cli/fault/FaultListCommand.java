@@ -13,15 +13,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
-import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
@@ -58,7 +57,7 @@ final class FaultListCommand implements Callable<Integer> {
 
     private List<String> active() {
         var lab = options.existing();
-        new FaultInjector(lab, ProgressReporter.silent()).active().forEach(it -> all.add(FaultPrinter.json(it)));
+        LabProvider.of(lab).activeFaults().forEach(it -> all.add(FaultPrinter.json(it)));
         var lines = FaultPrinter.lines(lab);
         if (new IncidentStore(lab.folder()).isOpenInThisLab()) {
             return Stream.concat(lines.stream(), Stream.of(INCIDENT_NOTICE)).toList();

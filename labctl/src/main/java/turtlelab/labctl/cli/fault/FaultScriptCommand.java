@@ -7,10 +7,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.CtrlCHandler;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.schedule.FaultListener;
 import turtlelab.labctl.fault.schedule.ScriptRunner;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl fault script}. */
 @Command(

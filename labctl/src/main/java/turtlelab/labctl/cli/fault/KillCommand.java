@@ -2,8 +2,8 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
 
 /** {@code labctl kill}. */
 @Command(
@@ -16,7 +16,7 @@ public final class KillCommand extends DaemonCommand {
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         boolean running = lab.process(node).isPresent();
-        new KillFault(lab, node).inject();
+        LabProvider.of(lab).kill(node);
         return running ? "killed" : "not running";
     }
 }

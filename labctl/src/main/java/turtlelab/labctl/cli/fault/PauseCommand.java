@@ -2,8 +2,8 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
 
 /** {@code labctl pause}. */
 @Command(
@@ -16,7 +16,7 @@ public final class PauseCommand extends DaemonCommand {
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         var before = lab.process(node);
-        new PauseFault(lab, node).inject();
+        LabProvider.of(lab).pause(node);
         return before.map(it -> it.paused() ? "paused already" : "paused").orElse("not running");
     }
 }

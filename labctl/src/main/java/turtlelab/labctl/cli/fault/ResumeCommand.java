@@ -2,8 +2,8 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
 
 /** {@code labctl resume}. */
 @Command(
@@ -16,7 +16,7 @@ public final class ResumeCommand extends DaemonCommand {
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         var before = lab.process(node);
-        new PauseFault(lab, node).heal();
+        LabProvider.of(lab).resume(node);
         return before.map(it -> it.paused() ? "resumed" : "was not paused").orElse("not running");
     }
 }

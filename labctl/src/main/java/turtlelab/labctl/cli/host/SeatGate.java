@@ -11,7 +11,7 @@ import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.labctl.cli.console.CommandGate;
 import turtlelab.labctl.cli.console.ParsedCommand;
-import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.render.ExitCodes;
 
 /** The limits of a hosted seat that lie beyond its command line: disk space, and its turn. */
 record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMessage.Help> hand) implements CommandGate {

@@ -31,10 +31,10 @@ import turtlelab.classroom.web.WebException;
 import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ErrorPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.render.ErrorPrinter;
 
 /** The hosted seats of one machine. They are stored, so a restart finds them and their labs. */
 public final class SeatHost implements SeatDirectory, AutoCloseable {

@@ -9,9 +9,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.lesson.CapturingInvoker;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.SharedFile;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 import turtlelab.labctl.teach.lesson.LessonChecker;
 import turtlelab.labctl.teach.lesson.LessonHost;
@@ -44,7 +44,7 @@ record SeatLab(LabOptions options) {
             progress = Optional.empty();
         }
         if (progress.isEmpty() && !isFinal) {
-            var running = lab.get().lab().nodes().stream()
+            var running = lab.get().spec().nodes().stream()
                     .filter(it -> lab.get().process(it).isPresent())
                     .map(NodeSpec::name)
                     .toList();

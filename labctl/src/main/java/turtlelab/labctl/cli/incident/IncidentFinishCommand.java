@@ -7,8 +7,8 @@ import picocli.CommandLine.Option;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentReport;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl incident finish}. */
 @Command(

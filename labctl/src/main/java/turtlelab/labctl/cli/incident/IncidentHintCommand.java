@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.classroom.incident.IncidentScore;
 import turtlelab.classroom.incident.WrappedText;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl incident hint}. */
 @Command(

@@ -11,8 +11,8 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.cli.lesson.CapturingInvoker;
 import turtlelab.labctl.cli.support.CommandInvoker;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
@@ -71,8 +71,8 @@ record IncidentHost(CommandInvoker invoker, CliSession session, LabFolder folder
     }
 
     @Override
-    public Lab described() {
-        return planned.get().lab();
+    public LabSpec described() {
+        return planned.get().spec();
     }
 
     @Override
@@ -81,8 +81,8 @@ record IncidentHost(CommandInvoker invoker, CliSession session, LabFolder folder
     }
 
     @Override
-    public LiveLab live(Lab lab) {
-        return planned.get().withLab(lab);
+    public LiveLab live(LabSpec lab) {
+        return planned.get().withSpec(lab);
     }
 
     @Override

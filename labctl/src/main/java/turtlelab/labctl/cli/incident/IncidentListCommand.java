@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.lesson.ExerciseFinder;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl incident list}. */

@@ -6,9 +6,9 @@ import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
@@ -57,8 +57,8 @@ record IncidentSelfCheck(LiveLab lab, IncidentLauncher launcher, StringBuilder t
     private void cleanUp() throws InterruptedException {
         boolean interrupted = Thread.interrupted();
         new IncidentStore(lab.folder()).discard();
-        var existing = lab.folder().recorded().map(lab::withLab);
-        existing.ifPresent(it -> it.lab().nodes().forEach(node -> it.signal(node, Signal.KILL)));
+        var existing = lab.folder().recorded().map(lab::withSpec);
+        existing.ifPresent(it -> it.spec().nodes().forEach(node -> it.signal(node, Signal.KILL)));
         var _ = launcher.host().run(List.of("down"), ""); // on failure the temporary lab cleans up
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -12,13 +12,13 @@ import picocli.CommandLine.Parameters;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.dns.DnsRegistration;
-import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
@@ -87,7 +87,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         }
         var existing = LabOptions.findIn(IncidentHost.sessionIn(options, options.folder())); // whatever its engine is
         var planned = plan(existing);
-        new ToolOffer(options.session()).requireEtcd(planned.lab());
+        new ToolOffer(options.session()).requireEtcd(planned.spec());
         var host = IncidentHost.of(options, planned);
         var chance = new SecureRandom();
         var launcher =
@@ -118,7 +118,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (hasMachines(lab)) {
             progress.note("Deleting the data on the machines.");
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
-            new MachineReset(lab, progress).run();
+            LabProvider.of(lab, progress).resetMachines();
             return;
         }
         progress.note("Removing the existing lab.");
@@ -132,7 +132,7 @@ final class IncidentStartCommand implements Callable<Integer> {
     private LiveLab plan(Optional<LiveLab> existing) {
         var engine = options.engineChoice();
         var machines = existing.filter(IncidentStartCommand::hasMachines);
-        var driver = machines.map(it -> it.lab().driver()).orElse(LocalDriver.NAME);
+        var driver = machines.map(it -> it.spec().driver()).orElse(LocalDriver.NAME);
         if (!options.requestedDriver().orElse(driver).equals(driver)) {
             throw LabException.refused(
                     machines.isPresent()
@@ -141,11 +141,11 @@ final class IncidentStartCommand implements Callable<Integer> {
                                     + " leave --driver out, or run `vagrant up` first");
         }
         if (machines.isPresent()) {
-            return machines.get().withLab(engine.applyTo(machines.get().lab()));
+            return machines.get().withSpec(engine.applyTo(machines.get().spec()));
         }
         var described = existing.isPresent()
                 ? options.described()
-                : options.planned(Optional.empty()).lab();
+                : options.planned(Optional.empty()).spec();
         return LiveLab.on(
                 engine.applyTo(described).withDriver(driver).withSettings(LabSettings.NONE), options.folder());
     }

@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.labctl.cli.lesson.ExerciseFinder;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.LessonTarget;
 
@@ -66,7 +66,7 @@ final class IncidentTestCommand implements Callable<Integer> {
         try (var temporary = TemporaryLab.open(options.requestedEngine().orElse(Engine.TURTLED), HEAP, 3)) {
             var lab = temporary
                     .live()
-                    .withLab(options.engineChoice().applyTo(temporary.live().lab()));
+                    .withSpec(options.engineChoice().applyTo(temporary.live().spec()));
             lab.prepare(_ -> {}); // a missing engine is an error, and no reason to skip
             var launcher = new IncidentLauncher(
                     IncidentHost.of(options, lab), new LessonTarget(options.engineChoice(), false), new SecureRandom());

@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.install.ShellSetupHints;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl install}. */
 @Command(

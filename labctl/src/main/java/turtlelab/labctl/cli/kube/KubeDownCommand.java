@@ -3,9 +3,9 @@ package turtlelab.labctl.cli.kube;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl kube down}. */
 @Command(

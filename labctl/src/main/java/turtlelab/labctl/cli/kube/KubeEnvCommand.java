@@ -5,11 +5,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl kube env}. */
 @Command(

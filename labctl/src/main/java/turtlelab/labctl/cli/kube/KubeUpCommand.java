@@ -10,12 +10,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolVersion;
 

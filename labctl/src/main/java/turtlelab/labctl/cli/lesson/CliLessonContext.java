@@ -7,8 +7,8 @@ import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.teach.lesson.LessonHost;
@@ -43,14 +43,14 @@ public final class CliLessonContext implements LessonHost {
     @Override
     public Optional<LiveLab> existingLab() {
         var recorded = folder.recorded();
-        if (!recorded.equals(lab.map(LiveLab::lab))) {
+        if (!recorded.equals(lab.map(LiveLab::spec))) {
             lab = recorded.map(this::live);
         }
         return lab;
     }
 
     @Override
-    public Lab described() {
+    public LabSpec described() {
         if (!folder.isRecorded()) {
             options.session().seat().ifPresent(options.session().registry()::checkFree);
         }
@@ -65,7 +65,7 @@ public final class CliLessonContext implements LessonHost {
     }
 
     @Override
-    public LiveLab live(Lab spec) {
+    public LiveLab live(LabSpec spec) {
         var session = options.session();
         var driver = session.drivers().open(spec.driver(), folder.path());
         return new LiveLab(spec, folder, driver, session.context());

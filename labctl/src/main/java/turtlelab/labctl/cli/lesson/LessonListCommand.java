@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl lesson list}. */

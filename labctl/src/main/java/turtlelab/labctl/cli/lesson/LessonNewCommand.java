@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.lesson;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl lesson new}. */
 @Command(

@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.classroom.lesson.LessonProgress;
-import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
 

@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.LessonPack;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl lesson pack}. */
 @Command(

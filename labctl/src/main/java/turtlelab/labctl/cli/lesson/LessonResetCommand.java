@@ -2,8 +2,8 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson reset}. */

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.lesson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson run}. */

@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson solve}. */

@@ -1,7 +1,7 @@
 package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
-import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson stop}. */

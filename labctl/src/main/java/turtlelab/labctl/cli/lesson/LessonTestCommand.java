@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
 import turtlelab.labctl.teach.lesson.LessonVerifier;
 

@@ -9,11 +9,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.lab.NodeNumbering;
-import turtlelab.labctl.lab.action.AddNodeAction;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl add}. */
 @Command(
@@ -45,10 +45,10 @@ public final class AddCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var lab = options.existing();
         var session = options.session();
-        var mode = new AddNodeAction.Options(!voter, Duration.ZERO, timeout.limit(lab));
+
         try (var progress = session.progress(INTERRUPT_HINT)) {
-            var node = new AddNodeAction(lab, progress, mode)
-                    .run(name.isEmpty() ? nextName(lab.lab().nodes()) : name);
+            var node = new LabProvider(lab, progress, timeout.limit(lab))
+                    .add(name.isEmpty() ? nextName(lab.spec().nodes()) : name, !voter, Duration.ZERO);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;

@@ -8,7 +8,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
 
@@ -35,7 +35,7 @@ final class BinaryOption {
     }
 
     /** The lab with this program on these nodes. */
-    Lab applyTo(Lab lab, List<NodeSpec> nodes, CliSession session) {
+    LabSpec applyTo(LabSpec lab, List<NodeSpec> nodes, CliSession session) {
         if (!isGiven()) {
             return lab;
         }
@@ -51,14 +51,14 @@ final class BinaryOption {
 
     /** The lab to create; an existing one must have this program already. */
     LiveLab toCreate(LiveLab lab, CliSession session) {
-        var wanted = applyTo(lab.lab(), lab.lab().nodes(), session);
-        if (wanted.equals(lab.lab())) {
+        var wanted = applyTo(lab.spec(), lab.spec().nodes(), session);
+        if (wanted.equals(lab.spec())) {
             return lab;
         }
         if (lab.folder().isRecorded()) {
             throw LabException.refused(
                     "this lab runs another etcd: `labctl restart --binary %s` upgrades it".formatted(binary));
         }
-        return lab.withLab(wanted);
+        return lab.withSpec(wanted);
     }
 }

@@ -9,12 +9,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.setting.SettingsFormatter;
 
 /** {@code labctl config}. */
@@ -57,8 +57,8 @@ public final class ConfigCommand implements Callable<Integer> {
         var existing = options.find();
         var lab = existing.orElseGet(() -> options.planned(count.value()));
         var nodes = names.isEmpty()
-                ? lab.lab().nodes()
-                : names.stream().map(lab.lab()::node).distinct().toList();
+                ? lab.spec().nodes()
+                : names.stream().map(lab.spec()::node).distinct().toList();
         var out = options.session().streams().out();
         for (var node : nodes) {
             out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
@@ -80,6 +80,6 @@ public final class ConfigCommand implements Callable<Integer> {
         return existing.filter(it -> it.isProvisioned(node))
                 .map(it -> it.conf(node))
                 .orElseGet(() -> NodeConf.of(
-                        lab.lab(), lab.driver(), node, BootstrapConfig.newCluster(lab.lab(), lab.driver())));
+                        lab.spec(), lab.driver(), node, BootstrapConfig.newCluster(lab.spec(), lab.driver())));
     }
 }

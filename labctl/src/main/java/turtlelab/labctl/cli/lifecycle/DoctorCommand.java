@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.NodeCountOption;
@@ -21,6 +20,7 @@ import turtlelab.labctl.doctor.report.BugReport;
 import turtlelab.labctl.doctor.report.ReportFile;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.ResourceCheck;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.agenda.AgendaCheck;
 import turtlelab.labctl.teach.agenda.AgendaPlan;
 

@@ -50,7 +50,7 @@ public final class ExecCommand implements Callable<Integer> {
 
     /** The client URLs as seen from the nodes. */
     private static String clientUrls(LiveLab lab) {
-        return lab.lab().nodes().stream().map(node -> lab.urls(node).client()).collect(Collectors.joining(","));
+        return lab.spec().nodes().stream().map(node -> lab.urls(node).client()).collect(Collectors.joining(","));
     }
 
     private static Map<String, String> environment(LiveLab lab, NodeSpec node) {

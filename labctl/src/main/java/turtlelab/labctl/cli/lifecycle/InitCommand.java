@@ -15,13 +15,13 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.install.VagrantProjectWriter;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFileTemplate;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl init}. */
 @Command(

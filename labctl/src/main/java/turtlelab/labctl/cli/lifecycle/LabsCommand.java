@@ -13,14 +13,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.registry.LabDescriptor;
 import turtlelab.labctl.lab.registry.LabRegistry;
-import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl labs}. */
@@ -88,7 +88,7 @@ public final class LabsCommand implements Callable<Integer> {
 
     /** Nodes that form other clusters are of no use to this one. */
     private static int countMainCluster(List<String> serving) throws InterruptedException {
-        return serving.size() - ClusterProbe.countOutsiders(serving, TIMEOUT);
+        return serving.size() - LabProvider.countOutsiders(serving, TIMEOUT);
     }
 
     private static TerminalTable table(List<Row> rows) {

@@ -12,10 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl logs}. */
 @CommandLine.Command(

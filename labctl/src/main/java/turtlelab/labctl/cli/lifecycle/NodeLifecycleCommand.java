@@ -6,12 +6,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A base for commands that start or stop all or some nodes, and show each node's progress. */

@@ -4,11 +4,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.TimeoutOption;
-import turtlelab.labctl.lab.action.ReplaceAction;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl replace}. */
 @Command(
@@ -36,7 +36,7 @@ public final class ReplaceCommand implements Callable<Integer> {
         var node = NodeArguments.named(lab, name);
         var interruptHint = "`labctl replace %s` continues.".formatted(node.name());
         try (var progress = session.progress(interruptHint)) {
-            new ReplaceAction(lab, progress, timeout.limit(lab)).run(node);
+            new LabProvider(lab, progress, timeout.limit(lab)).replace(node);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;

@@ -14,7 +14,6 @@ import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
@@ -56,11 +55,11 @@ public final class RestartCommand extends NodeLifecycleCommand {
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
         new LabPreflight(lab).checkIdle(nodes); // never stop a node that could not start again
-        var wanted = binary.applyTo(set.withSettings(lab.lab(), nodes), nodes, session());
-        check(lab.withLab(wanted).engine(), nodes, progress);
+        var wanted = binary.applyTo(set.withSettings(lab.spec(), nodes), nodes, session());
+        check(lab.withSpec(wanted).engine(), nodes, progress);
         SetOptions.warnings(wanted, session().environment()).forEach(progress::note);
         var done = new ArrayList<NodeSpec>();
-        var before = lab.lab();
+        var before = lab.spec();
         for (var batch : binary.isGiven() ? oneByOne(lab, nodes) : List.of(nodes)) {
             done.addAll(batch);
             var next = binary.applyTo(set.withSettings(before, done), done, session());
@@ -84,10 +83,9 @@ public final class RestartCommand extends NodeLifecycleCommand {
 
     /** Nodes that are down come first, so that the quorum holds. */
     private static List<List<NodeSpec>> oneByOne(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
-        return new ClusterProbe(lab)
-                .probe(nodes).reports().stream()
-                        .sorted(Comparator.comparing(NodeReport::isActive).thenComparing(NodeReport::isLeader))
-                        .map(it -> List.of(it.node()))
-                        .toList();
+        return LabProvider.of(lab).probe(nodes).reports().stream()
+                .sorted(Comparator.comparing(NodeReport::isActive).thenComparing(NodeReport::isLeader))
+                .map(it -> List.of(it.node()))
+                .toList();
     }
 }

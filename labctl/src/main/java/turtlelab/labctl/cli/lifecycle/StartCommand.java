@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.DataSwapAction;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -40,10 +39,10 @@ public final class StartCommand extends NodeLifecycleCommand {
 
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
-        if (dataFrom != null) {
-            new DataSwapAction(lab, progress).run(nodes, session().folder().resolve(dataFrom));
-        }
         var provider = new LabProvider(lab, progress, limit);
+        if (dataFrom != null) {
+            provider.swapData(nodes, session().folder().resolve(dataFrom));
+        }
         if (forceNewCluster) {
             provider.forceNewCluster(nodes);
         } else {

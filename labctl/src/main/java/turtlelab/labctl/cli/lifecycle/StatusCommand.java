@@ -8,15 +8,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.labclock.ClockSpeed;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.slowmotion.RuleSwitch;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
 import turtlelab.labctl.teach.lesson.IncidentStore;
@@ -49,7 +49,7 @@ public final class StatusCommand implements Callable<Integer> {
         var lab = options.existing();
         var nodes = NodeArguments.named(lab, names);
         while (true) {
-            var status = new ClusterProbe(lab).probe(nodes);
+            var status = LabProvider.of(lab).probe(nodes);
             print(lab, status);
             if (!watch || options.session().streams().out().checkError()) {
                 return status.isHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;

@@ -11,14 +11,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.fault.ClientEndpoints;
-import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl temporary}. */
 @Command(

@@ -11,7 +11,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.RelayMode;
 
 /** The options that, with {@code lab.yaml}, describe a temporary lab. */
@@ -45,7 +45,7 @@ public final class TemporaryLabOptions {
      *
      * @throws LabException if this machine cannot run it
      */
-    public Lab template(LabOptions options, Optional<Integer> count) {
+    public LabSpec template(LabOptions options, Optional<Integer> count) {
         var lab = options.template();
         var unmet = Drivers.unmetRequirement(lab.driver(), options.session().environment());
         if (unmet.isPresent()) {

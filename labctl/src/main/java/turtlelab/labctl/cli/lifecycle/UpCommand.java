@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import turtlelab.common.tls.CertificateIssuer;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
@@ -24,12 +23,11 @@ import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
-import turtlelab.labctl.lab.action.RestoreAction;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl up}. */
 @Command(
@@ -110,24 +108,23 @@ public final class UpCommand implements Callable<Integer> {
         binary.resolve(options);
         var lab = binary.toCreate(set.toCreate(secured(options.toCreate(count.or(nodes)))), options.session());
         var session = options.session();
-        new ToolOffer(session).requireEtcd(lab.lab());
+        new ToolOffer(session).requireEtcd(lab.spec());
         try (var progress = session.progress(INTERRUPT_HINT)) {
             options.updateHeap(lab, progress);
-            SetOptions.warnings(lab.lab(), session.environment()).forEach(progress::note);
+            SetOptions.warnings(lab.spec(), session.environment()).forEach(progress::note);
             new FaultStore(lab.faultDaemon())
                     .effective().faults().stream()
                             .filter(it -> !it.hidden())
                             .forEach(it -> progress.note(
                                     FaultPrinter.line(it, FaultStore.now()) + ": see `labctl fault heal`"));
+            var provider = new LabProvider(lab, progress, timeout.limit(lab));
             if (from != null) {
-                new RestoreAction(lab, progress).from(session.folder().resolve(from), bump);
+                provider.restore(session.folder().resolve(from), bump);
             }
-            new LabProvider(lab, progress, timeout.limit(lab))
-                    .create(Optional.ofNullable(relay)
-                            .or(lab.faultDaemon()::relayMode)
-                            .orElse(RelayMode.PEERS));
+            provider.create(
+                    Optional.ofNullable(relay).or(lab.faultDaemon()::relayMode).orElse(RelayMode.PEERS));
         }
-        var status = new ClusterProbe(lab).settle(timeout.limit(lab));
+        var status = LabProvider.of(lab).settle(timeout.limit(lab));
 
         var out = session.streams().out();
         if (json) {
@@ -139,27 +136,27 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private LiveLab secured(LiveLab lab) {
-        if (!tls || lab.lab().tls()) {
+        if (!tls || lab.spec().tls()) {
             return lab;
         }
         if (lab.folder().isRecorded()) {
             throw LabFinder.conflict("plain HTTP");
         }
-        return lab.withLab(lab.lab().withTls(true));
+        return lab.withSpec(lab.spec().withTls(true));
     }
 
     private static String firstCommand(LiveLab lab) {
-        var first = lab.lab().nodes().getFirst();
-        if (!lab.lab().tls() && !lab.engine().servesV2(first)) {
+        var first = lab.spec().nodes().getFirst();
+        if (!lab.spec().tls() && !lab.engine().servesV2(first)) {
             return "labctl ctl endpoint health";
         }
-        if (!lab.lab().tls() && !lab.endpoint(first).equals(lab.urls(first).client())) {
+        if (!lab.spec().tls() && !lab.endpoint(first).equals(lab.urls(first).client())) {
             return "labctl ctl cluster-health"; // etcdctl would dial the advertised URLs
         }
-        if (lab.lab().engine() == Engine.ETCD && !lab.lab().tls()) {
+        if (lab.spec().engine() == Engine.ETCD && !lab.spec().tls()) {
             return "etcdctl --endpoints %s endpoint health".formatted(lab.endpoints());
         }
-        return lab.lab().tls()
+        return lab.spec().tls()
                 ? String.join("\n  ", ClientVariables.exports(lab, CertSubject.ROOT)) + "\n  etcdctl endpoint health"
                 : "ETCDCTL_API=2 etcdctl --endpoints %s cluster-health".formatted(lab.endpoint(first));
     }
@@ -188,12 +185,12 @@ public final class UpCommand implements Callable<Integer> {
                 noSpace.isEmpty() ? "The cluster is healthy" : "The cluster runs",
                 String.join(", ", members),
                 members.size() == 1 ? "runs" : "run",
-                lab.lab().engine(),
+                lab.spec().engine(),
                 leader,
                 lab.endpoints(),
                 StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
                 noSpace,
-                lab.lab().tls()
+                lab.spec().tls()
                         ? "All ports require a certificate of this lab: see `labctl certs show`."
                         : "Plain HTTP, no passwords: an insecure lab, on purpose.",
                 lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),

@@ -27,13 +27,13 @@ import turtlelab.common.membership.join.MemberSources;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.EndpointsOption;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.join.DataDirProbe;
 import turtlelab.labctl.join.JoinOutputFormat;
 import turtlelab.labctl.join.JoinSettings;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl join}. */
 @Command(

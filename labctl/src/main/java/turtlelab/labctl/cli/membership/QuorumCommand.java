@@ -6,10 +6,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
 import turtlelab.common.quorum.Voters;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.quorum.QuorumCalculation;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl quorum}. */
 @Command(

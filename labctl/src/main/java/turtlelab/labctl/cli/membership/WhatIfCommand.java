@@ -17,13 +17,13 @@ import turtlelab.common.client.LivenessProbe;
 import turtlelab.common.client.MembershipStatus;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.quorum.QuorumCalculation;
 import turtlelab.labctl.quorum.QuorumWhatIf;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl what-if}. */
 @Command(

@@ -8,9 +8,9 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** The base class of the room commands: finds their folder, and maps rejections to errors. */

@@ -10,10 +10,10 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.learner.RoomLearner;
 import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 

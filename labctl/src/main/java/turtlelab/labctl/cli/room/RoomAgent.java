@@ -15,10 +15,10 @@ import turtlelab.classroom.room.teacher.RoomFolder;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
-import turtlelab.labctl.cli.support.ErrorPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.render.ErrorPrinter;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
@@ -27,7 +27,6 @@ import turtlelab.labctl.teach.lesson.ProgressStore;
  * .lab-room}, beside the lab's own folder, since a seat outlives {@code down}.
  */
 public final class RoomAgent {
-    private static final String MAIN = "turtlelab.labctl.cli.Labctl";
 
     private static final Set<String> HOOKED_COMMANDS = Set.of("up", "down", "lesson", "incident");
 
@@ -107,7 +106,7 @@ public final class RoomAgent {
         var args = new ArrayList<>(List.of("room", RoomAttendCommand.NAME));
         args.add("--lab=" + lab.path().getParent());
         lab.seat().ifPresent(it -> args.add("--seat=" + it));
-        process().launch(List.of(), ChildJvm.command(MAIN, args));
+        process().launch(List.of(), ChildJvm.labctl(args));
     }
 
     boolean isRunning() {

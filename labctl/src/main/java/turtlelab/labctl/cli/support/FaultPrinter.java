@@ -5,11 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.provider.LabProvider;
 
 /** A formatter of faults, as lines of text or as JSON. */
 public final class FaultPrinter {
@@ -22,7 +21,7 @@ public final class FaultPrinter {
     /** A line for each active fault, and a warning if the fault daemon is not running. */
     public static List<String> lines(LiveLab lab) {
         var lines = new ArrayList<String>();
-        for (var fault : new FaultInjector(lab, ProgressReporter.silent()).active()) {
+        for (var fault : LabProvider.of(lab).activeFaults()) {
             lines.add(line(fault, FaultStore.now()));
         }
         if (lab.faultDaemon().hasDied()) {

@@ -15,8 +15,8 @@ import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EngineChoice;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
@@ -97,7 +97,7 @@ public final class LabOptions {
     }
 
     /** The lab of the file and the options, even if another one exists. */
-    public Lab described() {
+    public LabSpec described() {
         return finder().describe(Optional.empty());
     }
 
@@ -129,13 +129,13 @@ public final class LabOptions {
             return;
         }
         try {
-            var heap = location().lab().heap();
-            if (!heap.equals(lab.lab().heap())) {
-                lab.reconfigure(lab.lab().withHeap(heap));
+            var heap = location().spec().heap();
+            if (!heap.equals(lab.spec().heap())) {
+                lab.reconfigure(lab.spec().withHeap(heap));
                 progress.note("heap is %s from each node's next start".formatted(heap));
             }
         } catch (LabException e) {
-            progress.note("heap stays %s: %s".formatted(lab.lab().heap(), e.getMessage()));
+            progress.note("heap stays %s: %s".formatted(lab.spec().heap(), e.getMessage()));
         }
     }
 
@@ -168,7 +168,7 @@ public final class LabOptions {
     }
 
     private LiveLab warnOfOtherMachines(LiveLab lab) {
-        if (!hasWarned && lab.folder().isRecorded() && finder().hasOtherMachines(lab.lab())) {
+        if (!hasWarned && lab.folder().isRecorded() && finder().hasOtherMachines(lab.spec())) {
             hasWarned = true;
             session().streams().err().println(OTHER_MACHINES);
         }
@@ -188,11 +188,11 @@ public final class LabOptions {
     public LiveLab toCreate(Optional<Integer> count) {
         var lab = planned(count);
         if (folder().recorded().isEmpty()) {
-            if (finder().hasOtherMachines(lab.lab())) {
+            if (finder().hasOtherMachines(lab.spec())) {
                 throw LabException.refused("this folder has Vagrant machines: `labctl start` starts them,"
                         + " `labctl down` destroys them; for a lab beside them add --seat 1");
             }
-            int nodes = lab.lab().nodes().size();
+            int nodes = lab.spec().nodes().size();
             NodeCountOption.check("%d nodes in %s".formatted(nodes, location().file()), nodes);
             if (!location().hasFile()) {
                 session().streams().err().println(DEFAULT_LAB);
@@ -207,12 +207,12 @@ public final class LabOptions {
      *
      * @throws LabException if --driver names machines
      */
-    public Lab template() {
+    public LabSpec template() {
         var machines = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
         if (driver != null && machines.contains(driver)) {
             throw OptionValues.invalid("--driver %s: a temporary lab runs on local, netns or docker".formatted(driver));
         }
-        var lab = location().lab();
+        var lab = location().spec();
         var own = machines.contains(lab.driver()) ? LocalDriver.NAME : lab.driver();
         return lab.withDriver(Objects.requireNonNullElse(driver, own))
                 .withEngine(requestedEngine().orElse(lab.engine()));

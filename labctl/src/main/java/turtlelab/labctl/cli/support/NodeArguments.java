@@ -5,7 +5,7 @@ import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.provider.LabProvider;
 
 /** A resolver of command-line names to the nodes of a lab. */
 public final class NodeArguments {
@@ -18,7 +18,7 @@ public final class NodeArguments {
     /** The nodes of these names; all of the lab where none is named. */
     public static List<NodeSpec> named(LiveLab lab, List<String> names) throws InterruptedException {
         if (names.isEmpty()) {
-            return lab.lab().nodes();
+            return lab.spec().nodes();
         }
         var nodes = new ArrayList<NodeSpec>();
         for (var name : names) {
@@ -29,11 +29,11 @@ public final class NodeArguments {
 
     /** The node of this name, which may be {@link #LEADER}. */
     public static NodeSpec named(LiveLab lab, String name) throws InterruptedException {
-        return name.equals(LEADER) ? leader(lab) : lab.lab().node(name);
+        return name.equals(LEADER) ? leader(lab) : lab.spec().node(name);
     }
 
     private static NodeSpec leader(LiveLab lab) throws InterruptedException {
-        return new ClusterProbe(lab)
+        return LabProvider.of(lab)
                 .settle()
                 .leader()
                 .orElseThrow(

@@ -9,7 +9,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.setting.IgnoredEnvironment;
 import turtlelab.labctl.setting.LabSettings;
@@ -30,8 +30,8 @@ public final class SetOptions {
      * @throws LabException if a setting is invalid, or the lab exists with different settings
      */
     public LiveLab toCreate(LiveLab lab) {
-        var wanted = withSettings(lab.lab(), lab.lab().nodes());
-        if (variables(wanted).equals(variables(lab.lab()))) {
+        var wanted = withSettings(lab.spec(), lab.spec().nodes());
+        if (variables(wanted).equals(variables(lab.spec()))) {
             return lab;
         }
         if (lab.folder().recorded().isPresent()) {
@@ -39,7 +39,7 @@ public final class SetOptions {
                     "this lab exists with other settings: `labctl restart %s` changes them and keeps its data"
                             .formatted(asArguments()));
         }
-        return lab.withLab(wanted);
+        return lab.withSpec(wanted);
     }
 
     /**
@@ -47,7 +47,7 @@ public final class SetOptions {
      *
      * @throws LabException if a setting is invalid
      */
-    public Lab withSettings(Lab lab, List<NodeSpec> nodes) {
+    public LabSpec withSettings(LabSpec lab, List<NodeSpec> nodes) {
         var settings = lab.settings();
         for (var text : given) {
             settings = Assignment.of(text).applyTo(settings, lab, nodes);
@@ -64,7 +64,7 @@ public final class SetOptions {
     }
 
     /** Warnings about settings and environment variables that have no effect. */
-    public static List<String> warnings(Lab lab, Map<String, String> environment) {
+    public static List<String> warnings(LabSpec lab, Map<String, String> environment) {
         var ignored = IgnoredEnvironment.warnings(environment, lab.settings()).stream();
         var noEffect = lab.settings().ignoredByTurtled().map("turtled ignores %s"::formatted);
         return Stream.concat(ignored, lab.engine() == Engine.TURTLED ? noEffect : Stream.of())
@@ -82,7 +82,7 @@ public final class SetOptions {
             return new Assignment(text, text.substring(0, end), text.substring(end + 1));
         }
 
-        LabSettings applyTo(LabSettings settings, Lab lab, List<NodeSpec> nodes) {
+        LabSettings applyTo(LabSettings settings, LabSpec lab, List<NodeSpec> nodes) {
             try {
                 var changed = settings;
                 for (var each : keys(lab, nodes)) {
@@ -94,7 +94,7 @@ public final class SetOptions {
             }
         }
 
-        private List<String> keys(Lab lab, List<NodeSpec> nodes) {
+        private List<String> keys(LabSpec lab, List<NodeSpec> nodes) {
             int end = key.indexOf(':');
             if (end >= 0) {
                 var _ = lab.node(key.substring(0, end));
@@ -106,7 +106,7 @@ public final class SetOptions {
         }
     }
 
-    private static Map<String, Map<String, String>> variables(Lab lab) {
+    private static Map<String, Map<String, String>> variables(LabSpec lab) {
         return lab.nodes().stream().map(NodeSpec::name).collect(Collectors.toMap(it -> it, lab.settings()::variables));
     }
 

@@ -14,15 +14,14 @@ import turtlelab.common.base.Json;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.AnsiColours;
-import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.render.SizeFormat;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.render.TerminalTable;
@@ -62,7 +61,7 @@ public final class StatusPrinter {
     public static String settings(LiveLab lab, LabStatus probe) {
         var text = lab.driver() instanceof MachineDriver
                 ? EffectiveSettings.of(lab, probe).toString()
-                : lab.lab().settings().toString();
+                : lab.spec().settings().toString();
         return text.isEmpty() ? "" : "settings: %s%n".formatted(text);
     }
 
@@ -76,7 +75,7 @@ public final class StatusPrinter {
                     .ifPresent(it -> names.computeIfAbsent(it, _ -> new ArrayList<>())
                             .add(report.node().name()));
         }
-        return lab.lab().engine() != Engine.ETCD || names.isEmpty()
+        return lab.spec().engine() != Engine.ETCD || names.isEmpty()
                 ? ""
                 : names.entrySet().stream()
                         .map(it -> "etcd %s on %s".formatted(it.getKey(), String.join(", ", it.getValue())))
@@ -128,7 +127,7 @@ public final class StatusPrinter {
     /** One object per node; what is not known is left out. */
     public static String json(LiveLab lab, LabStatus probe) {
         var nodes = JsonNodeFactory.instance.arrayNode();
-        var faults = new FaultInjector(lab, ProgressReporter.silent()).active();
+        var faults = LabProvider.of(lab).activeFaults();
         var clockSpeed = lab.faultDaemon().pace();
         var settings = EffectiveSettings.of(lab, probe).byNode();
         for (var report : probe.reports()) {

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.support;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
 
 /** The {@code --timeout} option of a command. */
 public final class TimeoutOption {
@@ -16,6 +16,6 @@ public final class TimeoutOption {
     private Optional<Integer> seconds = Optional.empty();
 
     public Duration limit(LiveLab lab) {
-        return Duration.ofSeconds(seconds.orElse(lab.driver() instanceof MachineDriver ? 240 : 60));
+        return seconds.map(Duration::ofSeconds).orElseGet(() -> LabProvider.defaultTimeout(lab));
     }
 }

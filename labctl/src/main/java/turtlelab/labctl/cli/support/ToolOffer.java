@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.support;
 
 import java.util.Set;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.tools.ToolInstaller;
@@ -29,7 +29,7 @@ public record ToolOffer(CliSession session) {
     }
 
     /** Installs the versions that a lab of etcd names. */
-    public void requireEtcd(Lab lab) {
+    public void requireEtcd(LabSpec lab) {
         if (lab.engine() == Engine.ETCD) {
             Set.copyOf(lab.binaries().values()).forEach(this::requireEtcd);
         }

@@ -8,6 +8,7 @@ import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** The arguments of {@code labctl test} that select scenarios and add steps. */
 final class SelectionOptions {

@@ -21,10 +21,12 @@ import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.ExitWatchdog;
 import turtlelab.labctl.cli.lifecycle.TemporaryLabOptions;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.scenario.FeatureRunner;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** {@code labctl test}. */
 @Command(
@@ -150,7 +152,7 @@ public final class TestCommand implements Callable<Integer> {
         }
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
-        return new TestPlan(selected, lab.lab(), Optional.of(lab), temporary.relay(), timeoutFactor, strict, output);
+        return new TestPlan(selected, lab.spec(), Optional.of(lab), temporary.relay(), timeoutFactor, strict, output);
     }
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */

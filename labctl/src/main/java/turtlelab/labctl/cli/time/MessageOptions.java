@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.slowmotion.MessageSelector;
 
 /** The options of {@code labctl time} that select held messages. */
@@ -51,7 +51,7 @@ final class MessageOptions {
         return all ? MessageSelector.Scope.ALL : MessageSelector.Scope.OLDEST;
     }
 
-    MessageSelector selector(List<String> arguments, Lab lab) {
+    MessageSelector selector(List<String> arguments, LabSpec lab) {
         for (var kind : kinds) {
             if (!MessageKinds.ALL.contains(kind)) {
                 throw OptionValues.invalid(
@@ -61,7 +61,7 @@ final class MessageOptions {
         return new MessageSelector(number(arguments), nodes(from, lab), nodes(to, lab), kinds);
     }
 
-    private List<String> nodes(List<String> named, Lab lab) {
+    private List<String> nodes(List<String> named, LabSpec lab) {
         return Stream.concat(named.stream(), among.stream())
                 .map(it -> lab.node(it).name())
                 .toList();

@@ -11,9 +11,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.labclock.ClockSpeed;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.slowmotion.TimeController;
 
 /** {@code labctl time}. */
@@ -92,14 +92,14 @@ public final class TimeCommand implements Callable<Integer> {
         var name = Objects.requireNonNullElse(action, "");
         if (name.equals("deliver") || name.equals("go")) {
             return control ->
-                    control.deliver(messages.selector(arguments, control.lab().lab()), messages.scope());
+                    control.deliver(messages.selector(arguments, control.lab().spec()), messages.scope());
         }
         if (name.equals("drop") || name.equals("lose")) {
             if (arguments.isEmpty() && !messages.isGiven()) {
                 throw OptionValues.invalid("drop which message? " + MessageOptions.LIST_HINT);
             }
             return control ->
-                    control.drop(messages.selector(arguments, control.lab().lab()), messages.scope());
+                    control.drop(messages.selector(arguments, control.lab().spec()), messages.scope());
         }
         if (messages.isGiven()) {
             throw OptionValues.invalid("only `time deliver` and `time drop` select messages");
@@ -123,7 +123,7 @@ public final class TimeCommand implements Callable<Integer> {
             throw OptionValues.invalid("name the node that times out: `labctl time timeout NODE`");
         }
         return control -> control.expireTimers(
-                arguments.stream().map(control.lab().lab()::node).toList());
+                arguments.stream().map(control.lab().spec()::node).toList());
     }
 
     private static Step setting(String action) {

@@ -9,12 +9,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolVersion;
 
@@ -69,7 +69,7 @@ public final class EnvCommand implements Callable<Integer> {
 
     private static Optional<Path> findEtcdctl(LiveLab lab) {
         return lab.engine()
-                .etcd(lab.lab().nodes().getFirst())
+                .etcd(lab.spec().nodes().getFirst())
                 .map(EtcdBinary::path)
                 .or(() -> lab.programs().find(new ToolVersion(Tool.ETCD, "3.5")))
                 .map(it -> it.resolveSibling("etcdctl"))

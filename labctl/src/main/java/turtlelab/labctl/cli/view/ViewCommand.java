@@ -17,9 +17,9 @@ import turtlelab.classroom.page.ViewServer;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.console.CommandBox;
 import turtlelab.labctl.cli.console.CommandGate;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl view}. */
 @Command(

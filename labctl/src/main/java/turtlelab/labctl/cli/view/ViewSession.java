@@ -21,9 +21,9 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
 import turtlelab.labctl.cli.console.TypedCommandRunner;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.CourseSource;
@@ -109,7 +109,7 @@ public final class ViewSession implements AutoCloseable {
 
     /** Cached while the lab's record is unchanged, to reuse its connections. */
     private synchronized Optional<LiveLab> currentLab() {
-        if (!options.folder().recorded().equals(lab.map(LiveLab::lab))) {
+        if (!options.folder().recorded().equals(lab.map(LiveLab::spec))) {
             lab = options.find();
         }
         return lab;
@@ -117,7 +117,7 @@ public final class ViewSession implements AutoCloseable {
 
     private String endpoint(String name) {
         var live = currentLab().orElseGet(options::existing);
-        return live.endpoint(live.lab().node(name));
+        return live.endpoint(live.spec().node(name));
     }
 
     private LabActionExecutor.RunResult run(List<String> args) {

@@ -25,7 +25,7 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
     }
 
     private void addSummary(ReportSection section) {
-        var config = lab.lab();
+        var config = lab.spec();
         section.add("state: %s%s".formatted(lab.folder().path(), exists() ? "" : " (no lab exists)"));
         section.add("driver: %s, engine: %s".formatted(config.driver(), config.engine()));
         section.add("configured box: " + config.box());
@@ -52,7 +52,7 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
 
     List<ReportSection> nodes() {
         var sections = new ArrayList<ReportSection>();
-        for (var node : exists() ? lab.lab().nodes() : List.<NodeSpec>of()) {
+        for (var node : exists() ? lab.spec().nodes() : List.<NodeSpec>of()) {
             sections.add(new ReportSection("Node " + node.name(), it -> addNode(it, node)));
         }
         return sections;

@@ -49,7 +49,7 @@ final class ClientRelayManager {
             relay.close();
             relay.reset(List.of(link(gone)));
         }
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             var own =
                     wanted.stream().filter(it -> it.node().equals(node.name())).toList();
             if (!own.isEmpty()) {

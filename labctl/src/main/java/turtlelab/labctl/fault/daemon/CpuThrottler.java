@@ -23,7 +23,7 @@ final class CpuThrottler {
     synchronized void set(LiveLab lab, EffectiveFaults next) {
         faults = next;
         threads.values().removeIf(it -> !it.isAlive());
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             if (pausedShare(node) > 0) {
                 threads.computeIfAbsent(
                         node,

@@ -92,7 +92,7 @@ public final class FaultDaemon {
 
     private void reloadLab(LabFolder folder) {
         folder.recorded()
-                .filter(it -> !it.equals(lab.lab())
+                .filter(it -> !it.equals(lab.spec())
                         || !folder.path().equals(lab.folder().path()))
                 .ifPresent(it -> lab = LiveLab.on(it, folder));
     }
@@ -103,7 +103,7 @@ public final class FaultDaemon {
         var effective = new EffectiveFaults(state.faults(), FaultStore.now());
         var problems = new ArrayList<String>();
         processes.refresh(lab, state);
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             try {
                 relayManager.reconcile(lab, node);
                 updaters.forEach(updater -> updater.reconcile(lab, node, processes.of(node), effective));

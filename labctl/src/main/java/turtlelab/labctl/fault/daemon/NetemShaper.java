@@ -14,7 +14,7 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.LinkFaults;
 import turtlelab.labctl.fault.relay.RelayLink;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -53,12 +53,13 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
     @Override
     public Optional<List<String>> desired(LiveLab lab, NodeSpec node, EffectiveFaults effective) {
         return hasNetem(lab)
-                ? Optional.of(commands(lab.lab(), node, effective.linkFaults())).filter(it -> !it.isEmpty())
+                ? Optional.of(commands(lab.spec(), node, effective.linkFaults()))
+                        .filter(it -> !it.isEmpty())
                 : Optional.empty();
     }
 
     /** The lines for {@code tc -batch}; none when no link of this node is delayed. */
-    static List<String> commands(Lab lab, NodeSpec node, Map<RelayLink, LinkFaults> links) {
+    static List<String> commands(LabSpec lab, NodeSpec node, Map<RelayLink, LinkFaults> links) {
         var commands = new ArrayList<String>();
         for (var peer : lab.nodes()) {
             var matches = Stream.of("sport", "dport")

@@ -13,7 +13,7 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.LinkFaults;
 import turtlelab.labctl.fault.relay.RelayLink;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 
 /** An injector of partitions and packet loss: one nftables table per node, replaced as a whole. */
@@ -32,11 +32,11 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
         var faults = effective.linkFaults();
         return faults.isEmpty() || !new SupportedFaults(lab).hasFirewall()
                 ? Optional.empty()
-                : table(lab.lab(), node, faults);
+                : table(lab.spec(), node, faults);
     }
 
     /** Peer packets are dropped at the receiver, so that the sender gets no error. */
-    static Optional<String> table(Lab lab, NodeSpec node, Map<RelayLink, LinkFaults> faults) {
+    static Optional<String> table(LabSpec lab, NodeSpec node, Map<RelayLink, LinkFaults> faults) {
         var in = new StringBuilder();
         for (var peer : lab.nodes()) {
             for (var end : List.of("sport", "dport")) {

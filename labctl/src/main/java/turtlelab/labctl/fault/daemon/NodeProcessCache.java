@@ -34,7 +34,7 @@ final class NodeProcessCache {
             return;
         }
         var now = new HashMap<NodeSpec, NodeProcess>();
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             lookUp(lab, node).ifPresent(it -> now.put(node, it));
         }
         processes = now;

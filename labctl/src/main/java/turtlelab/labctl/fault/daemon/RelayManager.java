@@ -57,7 +57,7 @@ final class RelayManager {
             }
         }
         starting.remove(node);
-        for (int port : lab.faultDaemon().relayModeOf(node).of(lab.lab().ports())) {
+        for (int port : lab.faultDaemon().relayModeOf(node).of(lab.spec().ports())) {
             var key = new RelayKey(node, pid(node), port);
             if (key.pid() != 0 && !open.containsKey(key)) {
                 open(lab, key);
@@ -93,7 +93,7 @@ final class RelayManager {
                     e);
         }
         Function<InetSocketAddress, String> caller = key.port()
-                        == lab.lab().ports().client()
+                        == lab.spec().ports().client()
                 ? _ -> RelayLink.CLIENTS
                 : from -> processes.ownerOf(from, front).map(NodeSpec::name).orElse(UNKNOWN_PEER);
         open.put(

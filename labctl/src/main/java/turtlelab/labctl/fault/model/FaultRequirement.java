@@ -16,10 +16,10 @@ public enum FaultRequirement {
     RELAY_OR_NETEM(
             "every driver but docker", lab -> has(lab, DriverCapability.RELAY) || has(lab, DriverCapability.NETEM)),
     RELAY("the drivers local and netns", lab -> has(lab, DriverCapability.RELAY)),
-    TURTLED("the engine turtled", lab -> lab.lab().engine() == Engine.TURTLED),
+    TURTLED("the engine turtled", lab -> lab.spec().engine() == Engine.TURTLED),
     LOCAL_FILES(
             "the drivers local, netns and docker",
-            lab -> lab.lab().nodes().stream().allMatch(lab::hasLocalFiles)),
+            lab -> lab.spec().nodes().stream().allMatch(lab::hasLocalFiles)),
     NAME_SERVER("`labctl dns serve` of this lab", _ -> true);
 
     private final String where;

@@ -61,7 +61,7 @@ public final class AddNodeAction {
      */
     public NodeSpec run(String name) throws InterruptedException {
         lab.faultDaemon().requireFullSpeed("a new member would not catch up in time");
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         if (nodes.stream().anyMatch(node -> node.name().equals(name))) {
             throw LabException.refused("this lab has a node '%s' already: name another".formatted(name));
         }

@@ -59,7 +59,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
                 Files.isDirectory(restored.resolve("member")),
                 restored + " is not a data dir: create it with `etcdutl snapshot restore`");
         require(
-                lab.lab().engine().dataDirError(restored).isEmpty(),
+                lab.spec().engine().dataDirError(restored).isEmpty(),
                 "it was restored for the other engine: use `labctl etcdutl` for turtled, and etcd's own tool for etcd");
         require(lab.process(nodes.getFirst()).isEmpty(), nodes.getFirst().name() + " is running: stop it first");
     }

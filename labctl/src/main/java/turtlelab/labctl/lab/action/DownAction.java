@@ -33,14 +33,14 @@ public final class DownAction {
         if (lab.driver().reservesAddresses()) {
             progress.note("removing the machines and waiting until they are gone");
         }
-        lab.destroy(lab.lab().nodes());
-        lab.lab().nodes().forEach(node -> progress.stage(node.name(), "removed"));
+        lab.destroy(lab.spec().nodes());
+        lab.spec().nodes().forEach(node -> progress.stage(node.name(), "removed"));
         lab.folder().clear();
     }
 
     /** The nodes with reachable machines; the other daemons are destroyed with their machines. */
     private List<NodeSpec> reachableNodes() throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         var reachable = InParallel.map(nodes, this::reachable);
         return nodes.stream().filter(node -> reachable.get(nodes.indexOf(node))).toList();
     }

@@ -43,7 +43,7 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
     }
 
     private void checkNoneRuns() {
-        var running = lab.lab().nodes().stream()
+        var running = lab.spec().nodes().stream()
                 .filter(it -> lab.process(it).isPresent())
                 .map(NodeSpec::name)
                 .toList();

@@ -26,7 +26,7 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
      * @return whether to wait, either for a leader or for the diagnosis of a dead node
      */
     boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running) throws InterruptedException {
-        if (running.size() == lab.lab().nodes().size()) {
+        if (running.size() == lab.spec().nodes().size()) {
             return true;
         }
         var shortage = membership(launched, running)
@@ -40,7 +40,7 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
     }
 
     private Optional<String> byNodes(List<NodeSpec> running) {
-        return LabMembership.quorumShortfall(running.size(), lab.lab().nodes().size());
+        return LabMembership.quorumShortfall(running.size(), lab.spec().nodes().size());
     }
 
     private Optional<LabMembership> membership(List<NodeSpec> launched, List<NodeSpec> running)

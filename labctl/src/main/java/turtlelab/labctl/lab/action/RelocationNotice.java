@@ -25,7 +25,7 @@ record RelocationNotice(LiveLab lab, ProgressReporter progress) {
             return;
         }
         progress.note("this lab was moved from %s: it continues with its data here".formatted(oldPath));
-        if (lab.lab().nodes().stream().anyMatch(node -> hasDataIn(oldPath, node))) {
+        if (lab.spec().nodes().stream().anyMatch(node -> hasDataIn(oldPath, node))) {
             progress.note("data written to %s since the move stays there".formatted(oldPath));
         }
         if (!running.isEmpty()) {

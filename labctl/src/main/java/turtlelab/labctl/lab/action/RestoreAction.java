@@ -31,7 +31,7 @@ public final class RestoreAction {
     public RestoreAction(LiveLab lab, ProgressReporter progress) {
         this.lab = lab;
         this.progress = progress;
-        this.nodes = lab.lab().nodes();
+        this.nodes = lab.spec().nodes();
     }
 
     /**
@@ -90,8 +90,8 @@ public final class RestoreAction {
                 "--name=" + node.name(),
                 "--data-dir=" + staging.resolve(node.name()),
                 "--initial-cluster="
-                        + BootstrapConfig.newCluster(lab.lab(), lab.driver()).cluster(),
-                "--initial-cluster-token=" + lab.lab().token(),
+                        + BootstrapConfig.newCluster(lab.spec(), lab.driver()).cluster(),
+                "--initial-cluster-token=" + lab.spec().token(),
                 "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
     }
 

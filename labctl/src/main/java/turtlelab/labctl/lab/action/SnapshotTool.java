@@ -30,7 +30,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
      * @throws LabException with the reason, if the file is rejected
      */
     List<String> check() {
-        var isEtcd = lab.lab().engine() == Engine.ETCD;
+        var isEtcd = lab.spec().engine() == Engine.ETCD;
         var turtled = isEtcd ? lab.programs().findTurtled() : Optional.of(program());
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
@@ -65,7 +65,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
 
     private Path program() {
         return lab.engine()
-                .etcd(lab.lab().nodes().getFirst())
+                .etcd(lab.spec().nodes().getFirst())
                 .map(it -> toolBeside(it.path()))
                 .orElseGet(() -> lab.programs().daemon(Engine.TURTLED));
     }
@@ -78,7 +78,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
     private ShellOutput run(Path program, String subcommand, List<String> flags) {
         var args = new ArrayList<>(List.of(program.toString(), "snapshot", subcommand, file.toString()));
         args.addAll(flags);
-        var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.lab().heap());
+        var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.spec().heap());
         return new LocalShell(TIMEOUT).run(ShellCommand.of(args).with(environment));
     }
 

@@ -74,9 +74,9 @@ public final class StartAction {
      */
     private void applySettingsOnce() {
         if (lab.driver() instanceof MachineDriver
-                && !lab.lab().settings().isEmpty()
+                && !lab.spec().settings().isEmpty()
                 && lab.folder().saved(SETTINGS_APPLIED).isEmpty()) {
-            lab.reconfigure(lab.lab());
+            lab.reconfigure(lab.spec());
             lab.folder().save(SETTINGS_APPLIED, "yes");
         }
     }
@@ -85,7 +85,7 @@ public final class StartAction {
     private Map<NodeSpec, NodeState> probeMachines() throws InterruptedException {
         var states = new ConcurrentHashMap<NodeSpec, NodeState>();
         InParallel.forEach(
-                lab.lab().nodes(), node -> states.put(node, lab.driver().nodeState(node)));
+                lab.spec().nodes(), node -> states.put(node, lab.driver().nodeState(node)));
         return states;
     }
 
@@ -150,7 +150,7 @@ public final class StartAction {
 
     /** The nodes that were just launched, or were already running and are not paused. */
     private List<NodeSpec> running(List<NodeSpec> launched, Map<NodeSpec, NodeProcess> found) {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .filter(node -> launched.contains(node) || isActive(found.get(node)))
                 .toList();
     }

@@ -47,17 +47,17 @@ public final class UpAction {
     /** Everything but the start. */
     public void provisionAll() throws InterruptedException {
         if (lab.folder().recorded().isEmpty()) {
-            new LabPreflight(lab).check(lab.lab().nodes());
+            new LabPreflight(lab).check(lab.spec().nodes());
         }
         lab.prepare(progress::note);
         boolean isFirst = !lab.folder().exists();
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
         var missing = isFirst ? createOrUndo() : create();
         InParallel.forEach(missing, this::provision);
     }
 
     private void start() throws InterruptedException {
-        new StartAction(lab, progress, timeout).run(lab.lab().nodes());
+        new StartAction(lab, progress, timeout).run(lab.spec().nodes());
     }
 
     /** Rolls back if the nodes cannot be created. */
@@ -74,7 +74,7 @@ public final class UpAction {
     private void undo(RuntimeException cause) {
         try {
             if (!lab.driver().hasExternalNodes()) {
-                lab.destroy(lab.lab().nodes());
+                lab.destroy(lab.spec().nodes());
                 lab.folder().clear();
             }
         } catch (RuntimeException e) {
@@ -93,7 +93,7 @@ public final class UpAction {
 
     /** The nodes that are unprovisioned or whose machines are unreachable. */
     private List<NodeSpec> missing() throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         var ready = InParallel.map(nodes, this::isReady);
         return nodes.stream().filter(node -> !ready.get(nodes.indexOf(node))).toList();
     }
@@ -107,7 +107,7 @@ public final class UpAction {
     }
 
     private void provision(NodeSpec node) {
-        lab.provision(node, BootstrapConfig.newCluster(lab.lab(), lab.driver()));
+        lab.provision(node, BootstrapConfig.newCluster(lab.spec(), lab.driver()));
         progress.stage(node.name(), "provisioned");
     }
 }

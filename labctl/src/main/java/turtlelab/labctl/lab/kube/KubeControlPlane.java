@@ -108,7 +108,7 @@ public final class KubeControlPlane {
                 "--service-account-issuer=" + url(),
                 "--service-account-key-file=" + credentials.certificate("tokens"),
                 "--service-account-signing-key-file=" + credentials.key("tokens")));
-        if (lab.lab().tls()) {
+        if (lab.spec().tls()) {
             var root = lab.authority().files(CertSubject.ROOT);
             flags.addAll(List.of(
                     "--etcd-cafile=" + root.caFile(),
@@ -219,7 +219,7 @@ public final class KubeControlPlane {
 
     /** A loopback address that no other lab has. */
     private String host() {
-        return lab.lab().nodes().getFirst().local();
+        return lab.spec().nodes().getFirst().local();
     }
 
     private int port() {

@@ -52,15 +52,15 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     private String address(NodeSpec node) {
         return isLocal(node)
                 ? lab.driver().location(node).address()
-                : published(node, lab.lab().ports().client()).getHost();
+                : published(node, lab.spec().ports().client()).getHost();
     }
 
     private URI published(NodeSpec node, int port) {
-        return URI.create(lab.lab().url(lab.driver().endpoint(node, port)));
+        return URI.create(lab.spec().url(lab.driver().endpoint(node, port)));
     }
 
     private Stream<Diagnostic> checkPublishedPorts(NodeSpec node) {
-        var ports = lab.lab().ports();
+        var ports = lab.spec().ports();
         var published = Stream.of(ports.client(), ports.peer())
                 .map(it -> published(node, it).getPort())
                 .toList();
@@ -69,7 +69,7 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     }
 
     private Stream<Diagnostic> checkPorts(NodeSpec node) {
-        var ports = lab.lab().ports();
+        var ports = lab.spec().ports();
         var alternative = lab.folder().isRecorded() ? "" : ALTERNATIVE;
         lab.faultDaemon().relayModeOf(node).of(ports).forEach(port -> awaitRelease(node, port));
         var backendPorts = lab.faultDaemon().relayMode().orElse(RelayMode.NONE).of(ports).stream()

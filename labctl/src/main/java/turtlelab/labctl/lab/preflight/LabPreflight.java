@@ -54,7 +54,7 @@ public record LabPreflight(LiveLab lab) {
         return nodes.stream()
                 .filter(lab::hasLocalFiles)
                 .flatMap(it -> lab
-                        .lab()
+                        .spec()
                         .engine()
                         .dataDirError(lab.driver().location(it).data())
                         .stream())

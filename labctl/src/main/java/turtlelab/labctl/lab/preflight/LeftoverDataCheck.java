@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -25,7 +25,7 @@ public record LeftoverDataCheck(LiveLab lab) {
         var recorded = lab.folder().recorded();
         var fresh = nodes.stream()
                 .filter(lab::hasLocalFiles)
-                .filter(it -> !recorded.map(Lab::nodes).orElse(List.of()).contains(it))
+                .filter(it -> !recorded.map(LabSpec::nodes).orElse(List.of()).contains(it))
                 .toList();
         var clusters = fresh.stream().map(this::cluster).distinct().toList();
         boolean fit = recorded.isEmpty() && clusters.size() == 1;

@@ -39,7 +39,7 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
 
     /** Checks for the nodes of a lab. */
     public ResourceCheck(LiveLab lab) {
-        this(lab.lab().engine(), lab.lab().heap(), lab.folder().path());
+        this(lab.spec().engine(), lab.spec().heap(), lab.folder().path());
     }
 
     /** Checks the disk space for starting this many nodes. */

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import turtlelab.common.text.Printable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.local.LocalDriver;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 
 /**
  * A public description of a lab for other users of this machine, who may be unable to read its
@@ -33,7 +33,7 @@ public record LabDescriptor(String state, String driver, String engine, List<Str
         }
     }
 
-    static LabDescriptor of(LabFolder folder, Lab lab) {
+    static LabDescriptor of(LabFolder folder, LabSpec lab) {
         var endpoints = lab.nodes().stream()
                 .map(lab.driver().equals(LocalDriver.NAME) ? NodeSpec::local : NodeSpec::vm)
                 .map(it -> lab.url(it + ":" + lab.ports().client()));

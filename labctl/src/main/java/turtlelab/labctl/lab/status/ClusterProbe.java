@@ -27,13 +27,13 @@ public record ClusterProbe(LiveLab lab) {
 
     /** Probes all nodes; takes a few seconds at most in any state. */
     public LabStatus probe() throws InterruptedException {
-        return probe(lab.lab().nodes());
+        return probe(lab.spec().nodes());
     }
 
     /** Probes these nodes, and asks the others enough to tell whether all form one cluster. */
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
         var all = new ArrayList<>(nodes);
-        lab.lab().nodes().stream().filter(it -> !nodes.contains(it)).forEach(all::add);
+        lab.spec().nodes().stream().filter(it -> !nodes.contains(it)).forEach(all::add);
         var compared = compare(InParallel.map(all, it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
         return markRemoved(new LabStatus(compared.reports().subList(0, nodes.size()), compared.split()));
     }
@@ -77,7 +77,7 @@ public record ClusterProbe(LiveLab lab) {
      * causes no Raft traffic, and does not wait for an isolated node.
      */
     public LabStatus probeRoles() throws InterruptedException {
-        return compare(InParallel.map(lab.lab().nodes(), this::tryAskStatus));
+        return compare(InParallel.map(lab.spec().nodes(), this::tryAskStatus));
     }
 
     /** Asks only for that read, which is cheapest for starting nodes. */

@@ -28,7 +28,7 @@ public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
 
     private static Optional<Map<String, String>> flags(LiveLab lab, NodeReport report) {
         var node = report.node();
-        var settings = lab.lab().settings();
+        var settings = lab.spec().settings();
         if (!(lab.driver() instanceof MachineDriver machines)) {
             return Optional.of(settings.of(node.name()).written());
         }

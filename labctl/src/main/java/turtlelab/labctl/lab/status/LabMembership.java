@@ -43,7 +43,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
     }
 
     private static PeerPortClient port(LiveLab lab, NodeSpec node) {
-        var url = lab.lab().url(lab.driver().endpoint(node, lab.lab().ports().peer()));
+        var url = lab.spec().url(lab.driver().endpoint(node, lab.spec().ports().peer()));
         return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
     }
 
@@ -71,7 +71,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
      * The fix for a node that is missing from another node's member list; empty if it is a member.
      */
     public static Optional<String> nonMemberFix(LiveLab lab, NodeSpec node) {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .filter(other -> !other.equals(node))
                 .flatMap(other -> fetch(lab, other).stream())
                 .filter(known -> !known.has(node))
@@ -106,7 +106,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
      */
     public List<String> runningVoters(List<NodeSpec> running) {
         var outside = voters().stream()
-                .filter(it -> !isAmong(it, lab.lab().nodes()) && responds(it))
+                .filter(it -> !isAmong(it, lab.spec().nodes()) && responds(it))
                 .map(it -> Long.toHexString(it.id()));
         return Stream.concat(running.stream().filter(this::isVoter).map(NodeSpec::name), outside)
                 .toList();

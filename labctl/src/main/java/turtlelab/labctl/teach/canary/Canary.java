@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -58,18 +58,18 @@ public final class Canary {
     }
 
     private void order() throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         int at = Math.max(0, nodes.stream().map(NodeSpec::name).toList().indexOf(node));
         var store = new ShopStore(lab.client(nodes.get(at)));
         if (orderLog.placeOrder(nodes.get(at).name(), store)) {
             cache.refresh(store);
         } else {
             node = nodes.get((at + 1) % nodes.size()).name();
-            lab.folder().recorded().filter(it -> !it.equals(lab.lab())).ifPresent(this::follow);
+            lab.folder().recorded().filter(it -> !it.equals(lab.spec())).ifPresent(this::follow);
         }
     }
 
-    private void follow(Lab changed) {
+    private void follow(LabSpec changed) {
         lab = LiveLab.on(changed, lab.folder());
     }
 }

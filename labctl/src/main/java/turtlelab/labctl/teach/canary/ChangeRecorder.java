@@ -49,8 +49,8 @@ final class ChangeRecorder {
 
     private void poll() throws InterruptedException {
         long began = FaultStore.now();
-        lab.folder().recorded().ifPresent(it -> lab = lab.withLab(it));
-        InParallel.forEach(lab.lab().nodes(), node -> scrape(node, began));
+        lab.folder().recorded().ifPresent(it -> lab = lab.withSpec(it));
+        InParallel.forEach(lab.spec().nodes(), node -> scrape(node, began));
         log.markCompleteUntil(began);
     }
 
@@ -70,7 +70,7 @@ final class ChangeRecorder {
     }
 
     private void readLogs() {
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             logOf(node).stream().filter(DISARMED.asPredicate()).forEach(it -> disarmed.put(node.name(), it));
         }
     }

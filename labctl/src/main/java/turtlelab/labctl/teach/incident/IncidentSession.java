@@ -189,7 +189,7 @@ public final class IncidentSession {
 
     /** True also for a lab restored from a snapshot of the incident's lab. */
     private static boolean hasShop(LiveLab lab) {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .anyMatch(it ->
                         new ShopStore(lab.client(it)).count(ShopOrder.PREFIX).orElse(0L) > 0);
     }

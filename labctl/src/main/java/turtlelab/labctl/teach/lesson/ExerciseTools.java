@@ -22,7 +22,7 @@ public final class ExerciseTools {
                 ? store.draft()
                 : BuiltInLessons.of(host.programs()).sources().getFirst();
         var lab = host.existingLab();
-        var choice = lab.map(it -> it.lab().engine())
+        var choice = lab.map(it -> it.spec().engine())
                 .filter(it -> it != store.target().engine())
                 .map(EngineChoice::of)
                 .orElse(store.target().choice());

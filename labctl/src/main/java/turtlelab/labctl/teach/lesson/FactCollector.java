@@ -18,10 +18,10 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.provider.LabProvider;
 
 /** A collector of the {@link LabFact}s that every observation has. */
 final class FactCollector {
@@ -51,7 +51,7 @@ final class FactCollector {
         var process = report.process();
         var status = report.status();
         if (report.health() == NodeHealth.STOPPED) {
-            put(LabFact.EXIT_ERROR.key(node.name()), new ClusterProbe(lab).readExitError(node));
+            put(LabFact.EXIT_ERROR.key(node.name()), LabProvider.of(lab).readExitError(node));
         }
         put(LabFact.PID.key(node.name()), process.map(NodeProcess::pid));
         put(LabFact.VERSION.key(node.name()), status.map(NodeStatus::version));
@@ -82,7 +82,7 @@ final class FactCollector {
 
     /** Adds the combined effect of the faults, however they were injected. */
     void addFaults(EffectiveFaults faults) {
-        var names = lab.lab().nodes().stream().map(NodeSpec::name).toList();
+        var names = lab.spec().nodes().stream().map(NodeSpec::name).toList();
         var cut = faults.linkFaults().entrySet().stream()
                 .filter(it -> it.getValue().cut() || it.getValue().loss() >= 1)
                 .map(Map.Entry::getKey)

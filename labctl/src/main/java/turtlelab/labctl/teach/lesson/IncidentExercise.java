@@ -66,7 +66,7 @@ public final class IncidentExercise {
     private static void migrate(IncidentStore incidents, IncidentAttempt attempt, LiveLab lab) {
         var files = incidents.builtIn(attempt.name());
         var store = incidents.exercise();
-        var target = new LessonTarget(EngineChoice.of(lab.lab().engine()), lab.driver() instanceof MachineDriver);
+        var target = new LessonTarget(EngineChoice.of(lab.spec().engine()), lab.driver() instanceof MachineDriver);
         store.begin(files, Optional.empty(), target, firstProgress(files).next().begunAt(attempt.began()));
         var members = SharedFile.read(incidents.path().resolve("member.txt")).stream()
                 .map(it -> new ObservedLab.Member(it, "", false))

@@ -13,10 +13,10 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.provider.LabProvider;
 
 /**
  * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
@@ -26,7 +26,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
 
     /** What is known without probing: node names and URLs. */
     static ObservedLab outline(LiveLab lab) {
-        var nodes = lab.lab().nodes().stream()
+        var nodes = lab.spec().nodes().stream()
                 .map(it -> node(lab, it, ObservedLab.State.STOPPED, 0))
                 .toList();
         return new ObservedLab(nodes, "", List.of(), 0, List.of(), Map.of(), ObservedLab.NO_WRITE, Map.of());
@@ -43,7 +43,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
      * @param measures whether to time a write, if a condition needs that
      */
     ObservedLab observe(boolean measures) throws InterruptedException {
-        var probe = new ClusterProbe(lab);
+        var probe = LabProvider.of(lab);
         var status = probe.probeRoles();
         var collector = new FactCollector(lab, lesson);
         InParallel.forEach(status.reports(), collector::addNode);
@@ -95,7 +95,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
     }
 
     private String name(RemoteMember member) {
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .filter(it -> member.peerUrls().contains(lab.urls(it).peer()))
                 .map(NodeSpec::name)
                 .findFirst()

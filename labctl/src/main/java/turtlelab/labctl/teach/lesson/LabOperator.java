@@ -15,9 +15,8 @@ import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.UnitStartException;
-import turtlelab.labctl.fault.action.KillFault;
-import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.PriceCache;
 import turtlelab.labctl.teach.canary.ShopStore;
@@ -37,7 +36,7 @@ record LabOperator(LiveLab lab) {
             case PLACE_ORDERS -> placeOrders(subject, operation.times());
             case CACHE_PRICE -> retry(() -> new PriceCache(shopDir()).fill(shop(subject), 0));
             default -> {
-                change(operation.kind(), lab.lab().node(subject));
+                change(operation.kind(), lab.spec().node(subject));
                 yield true;
             }
         };
@@ -52,7 +51,7 @@ record LabOperator(LiveLab lab) {
 
     /** The commands that write the acknowledged orders which this node lacks. */
     List<LessonLine.Run> replayCommands(String node) {
-        var url = lab.endpoint(lab.lab().node(node));
+        var url = lab.endpoint(lab.spec().node(node));
         var commands = new ArrayList<LessonLine.Run>();
         for (var order : shop(node).missing(new OrderLog(shopDir()).orders()).orElse(List.of())) {
             commands.add(new LessonLine.Run(
@@ -68,18 +67,18 @@ record LabOperator(LiveLab lab) {
         var shell = lab.driver().shell(node);
         switch (kind) {
             case LAUNCH -> launch(node);
-            case KILL -> new KillFault(lab, node).inject();
+            case KILL -> LabProvider.of(lab).kill(node);
             case COPY_DISK -> {
                 shell.expect(ShellCommand.of("rm", "-rf", copy));
-                new PauseFault(lab, node).inject();
+                LabProvider.of(lab).pause(node);
                 try {
                     shell.expect(ShellCommand.of("cp", "-Rp", files, copy));
                 } finally {
-                    new PauseFault(lab, node).heal();
+                    LabProvider.of(lab).resume(node);
                 }
             }
             case ERASE_DISK -> {
-                new KillFault(lab, node).inject();
+                LabProvider.of(lab).kill(node);
                 shell.expect(ShellCommand.of("rm", "-rf", files));
             }
             case RESTORE_DISK -> {
@@ -99,7 +98,7 @@ record LabOperator(LiveLab lab) {
     }
 
     private boolean fill(String key) {
-        var node = lab.client(lab.lab().nodes().getFirst());
+        var node = lab.client(lab.spec().nodes().getFirst());
         for (int i = 0; i < MAX_FILL_WRITES; i++) {
             if (node.status().toOptional().filter(NodeStatus::isFull).isPresent()) {
                 return true;
@@ -110,7 +109,7 @@ record LabOperator(LiveLab lab) {
     }
 
     private boolean overwrite(String key, int times) throws InterruptedException {
-        var node = lab.client(lab.lab().nodes().getFirst());
+        var node = lab.client(lab.spec().nodes().getFirst());
         var left = new AtomicInteger(times);
         var deadline = Deadline.in(LessonLineRunner.TIMEOUT, lab.time());
         while (left.get() > 0 && !deadline.isOver()) {
@@ -142,7 +141,7 @@ record LabOperator(LiveLab lab) {
     }
 
     private ShopStore shop(String node) {
-        return new ShopStore(lab.client(lab.lab().node(node)));
+        return new ShopStore(lab.client(lab.spec().node(node)));
     }
 
     private Path shopDir() {

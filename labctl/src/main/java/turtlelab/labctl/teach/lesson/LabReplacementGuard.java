@@ -32,17 +32,17 @@ public record LabReplacementGuard(LiveLab lab) {
         }
         if (lab.driver().hasInstalledDaemon()) {
             return Optional.of(
-                    "this lab has machines of the driver " + lab.lab().driver());
+                    "this lab has machines of the driver " + lab.spec().driver());
         }
         if (lab.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
             return Optional.empty(); // its keys are the lesson's
         }
         boolean isShop = incidents.ownsLab();
-        var counts = InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
+        var counts = InParallel.map(lab.spec().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
                 .flatMap(Optional::stream)
                 .toList();
         // Only a majority is sure to have every acknowledged key.
-        if (counts.size() <= (isShop ? 0 : lab.lab().nodes().size() / 2)) {
+        if (counts.size() <= (isShop ? 0 : lab.spec().nodes().size() / 2)) {
             return Optional.of("this lab does not respond, and may hold keys of yours");
         }
         return counts.stream().filter(it -> it > 0).findAny().map(_ -> "this lab holds keys of yours");

@@ -78,8 +78,8 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     LessonScope scope() {
         var addresses = new HashSet<>(new LessonServices(host.folder()).addresses());
         var live = host.existingLab().orElseGet(() -> host.live(host.described()));
-        var ports = live.lab().ports();
-        var planned = programs.target().onMachines() ? live.lab() : live.lab().withNodes(MAX_NODES);
+        var ports = live.spec().ports();
+        var planned = programs.target().onMachines() ? live.spec() : live.spec().withNodes(MAX_NODES);
         for (var node : planned.nodes()) {
             var address = live.driver().location(node).address();
             addresses.addAll(List.of(

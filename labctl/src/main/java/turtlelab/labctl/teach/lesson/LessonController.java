@@ -1,7 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +14,8 @@ import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.CommandLog;
-import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.MoveLog;
 import turtlelab.labctl.slowmotion.TimeController;
@@ -180,9 +177,9 @@ public final class LessonController {
         if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
             var machines = host.machines();
             if (machines.isPresent() && store.target().onMachines()) {
-                new MachineReset(machines.get(), ProgressReporter.silent()).run();
-                var original = host.described().withNodes(machines.get().lab().nodes());
-                new UpAction(host.live(original), ProgressReporter.silent(), Duration.ZERO).provisionAll();
+                LabProvider.of(machines.get()).resetMachines();
+                var original = host.described().withNodes(machines.get().spec().nodes());
+                LabProvider.of(host.live(original)).provision();
             } else {
                 down();
             }
@@ -216,7 +213,7 @@ public final class LessonController {
 
     private void removeLab() throws InterruptedException {
         if (store.target().onMachines()) {
-            new MachineReset(host.machines().orElseThrow(), ProgressReporter.silent()).run();
+            LabProvider.of(host.machines().orElseThrow()).resetMachines();
         } else {
             down();
         }

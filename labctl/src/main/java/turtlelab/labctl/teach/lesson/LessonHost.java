@@ -3,8 +3,8 @@ package turtlelab.labctl.teach.lesson;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 
@@ -22,13 +22,13 @@ public interface LessonHost {
     Optional<LiveLab> existingLab();
 
     /** The lab that the learner's file describes. */
-    Lab described();
+    LabSpec described();
 
     /** The lab of this folder, if it has machines of its own. */
     Optional<LiveLab> machines();
 
     /** This lab in the learner's folder. */
-    LiveLab live(Lab lab);
+    LiveLab live(LabSpec lab);
 
     /** Runs a labctl command against the learner's lab, capturing its output. */
     CommandResult run(List<String> args, String input);

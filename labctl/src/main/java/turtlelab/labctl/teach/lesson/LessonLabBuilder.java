@@ -19,8 +19,8 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.preflight.LabPreflight;
@@ -70,7 +70,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         if (setup.ruleOff().isPresent()) {
             new RuleSwitch(lab).prepare();
         }
-        var nodes = lab.lab().nodes().subList(0, setup.nodes());
+        var nodes = lab.spec().nodes().subList(0, setup.nodes());
         boolean hasClock = !runner.lesson().isIncident()
                 && new SlowMotionMessages(lab).unsupportedReason().isEmpty();
         boolean hasQuorum = setup.nodes() > setup.size() / 2;
@@ -98,11 +98,11 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     private static boolean isBootstrapped(LiveLab lab, String leader) {
         var report = new TimeController(lab).nodes().get(leader);
         return report != null
-                && report.names().size() == lab.lab().nodes().size()
+                && report.names().size() == lab.spec().nodes().size()
                 && report.log().entries().stream().anyMatch(it -> it.kind().equals("version"));
     }
 
-    private Lab lab(LessonSetup lessonSetup) {
+    private LabSpec lab(LessonSetup lessonSetup) {
         var described = host.described();
         var first = described.nodes().getFirst();
         var programs = runner.checker().programs(runner.lesson());
@@ -110,7 +110,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         if (programs.target().onMachines()) {
             return host.machines()
                     .orElseThrow()
-                    .lab()
+                    .spec()
                     .withEngine(engine)
                     .withSettings(settings(inheritedSettings(described.settings()), lessonSetup, engine))
                     .withTls(lessonSetup.tls());
@@ -162,10 +162,10 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     }
 
     private void provision(LiveLab lab, LessonSetup lessonSetup) throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         new LabPreflight(lab).check(nodes);
         lab.prepare(host::showProgress);
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
         if (runner.lesson().isIncident()) {
             new IncidentStore(lab.folder()).markLab();
         } else {
@@ -190,7 +190,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 node -> lab.provision(
                         node,
                         initial.contains(node)
-                                ? BootstrapConfig.newCluster(lab.lab().withNodes(initial), lab.driver())
+                                ? BootstrapConfig.newCluster(lab.spec().withNodes(initial), lab.driver())
                                 : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
     }
 
@@ -206,7 +206,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     }
 
     private void putKeys(LiveLab lab, Map<String, String> keys) throws InterruptedException {
-        var client = lab.client(lab.lab().nodes().getFirst());
+        var client = lab.client(lab.spec().nodes().getFirst());
         for (var key : keys.entrySet()) {
             BooleanSupplier put =
                     () -> client.put(key.getKey(), key.getValue()).toOptional().isPresent();

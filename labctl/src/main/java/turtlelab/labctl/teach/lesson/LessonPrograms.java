@@ -43,7 +43,7 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         if (obstacle.isPresent() || !target.onMachines()) {
             return obstacle;
         }
-        int count = machines.map(it -> it.lab().nodes().size()).orElse(0);
+        int count = machines.map(it -> it.spec().nodes().size()).orElse(0);
         var advice = "it needs %d machines, and there are %d:"
                 + " create them with `TURTLES=%d vagrant up`, or leave out --driver";
         return lesson.setups()

@@ -25,7 +25,6 @@ import turtlelab.labctl.lab.Seat;
  * stops.
  */
 record LessonServices(LabFolder folder) {
-    private static final String MAIN = "turtlelab.labctl.cli.Labctl";
     private static final List<String> COMMANDS = List.of("dns", "discovery");
     private static final Pattern ADDRESS = Pattern.compile("\\S+:[0-9]+\\S*");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -101,7 +100,7 @@ record LessonServices(LabFolder folder) {
     /** A labctl process on the learner's seat. */
     ShellCommand command(List<String> args) {
         var seat = folder.seat().map(Seat::toString).orElse("");
-        var command = ChildJvm.command(MAIN, args);
+        var command = ChildJvm.labctl(args);
         var environment = new HashMap<>(command.environment());
         environment.put(Seat.VARIABLE, seat);
         environment.put(CommandCapture.NESTED, "true");

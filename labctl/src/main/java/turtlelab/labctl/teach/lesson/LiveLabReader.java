@@ -69,12 +69,12 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
 
     @Override
     public GatewayCluster client(String node) {
-        return lab.client(lab.lab().node(node)).gateway();
+        return lab.client(lab.spec().node(node)).gateway();
     }
 
     @Override
     public Optional<String> metrics(String node) {
-        return lab.client(lab.lab().node(node)).metrics().toOptional();
+        return lab.client(lab.spec().node(node)).metrics().toOptional();
     }
 
     @Override
@@ -114,10 +114,10 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
 
     @Override
     public Optional<Long> certificateDays() {
-        if (!lab.lab().tls()) {
+        if (!lab.spec().tls()) {
             return Optional.empty();
         }
-        return lab.lab().nodes().stream()
+        return lab.spec().nodes().stream()
                 .flatMap(it -> lab.certificates(it).inspect().stream())
                 .map(it -> it.defect().isEmpty() ? it.daysLeft() : 0)
                 .min(Long::compare);

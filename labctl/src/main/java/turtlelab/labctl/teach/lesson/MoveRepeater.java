@@ -79,7 +79,7 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
                     return moveMessage(move, time);
                 }
                 case TIMEOUT ->
-                    time.expireTimers(List.of(lab.lab().node(move.words().getFirst())));
+                    time.expireTimers(List.of(lab.spec().node(move.words().getFirst())));
                 case NEXT -> time.next();
                 // It may have failed for the learner too; only the state tells.
                 case COMMAND -> runner.execute(new LessonLine.Run(move.words(), false, ""), progress);

@@ -69,7 +69,7 @@ record NodeLogReader(Path cursors) {
     }
 
     NewLines read(LiveLab lab) throws InterruptedException, IOException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         var tails = InParallel.map(nodes, it -> lab.lastLogLines(it, MAX_LINES));
         var before = Json.read(Files.exists(cursors) ? Files.readString(cursors) : "{}");
         var after = new HashMap<String, Integer>();

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.common.fixture.TestNetwork;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonChecker;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.Clock;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.render.ExitCodes;
 
 class ViewCommandTest {
     @TempDir

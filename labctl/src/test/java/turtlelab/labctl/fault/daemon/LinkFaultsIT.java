@@ -194,7 +194,7 @@ class LinkFaultsIT {
 
         @Test
         void theRelayOfADeadNodeRefuses() throws Exception {
-            var node = lab.live.lab().node("turtle3");
+            var node = lab.live.spec().node("turtle3");
             new KillFault(lab.live, node).inject();
             eventually("turtle3 refuses connections", () -> !lab.listens(3));
             lab.live.launch(node);

@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 import turtlelab.labctl.fault.relay.LinkFaults;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.fixture.TestLabs;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 
 /** Tests the generated rules; {@code .ci/vm} applies them to a real kernel. */
 class NetemShaperTest {
 
-    private static final Lab LAB = TestLabs.threeTurtles();
+    private static final LabSpec LAB = TestLabs.threeTurtles();
     private static final LinkFaults SLOW = LinkFaults.slow(Duration.ofMillis(80), Duration.ofMillis(5));
 
     private static String rules(String node, Map<RelayLink, LinkFaults> links) {

@@ -90,11 +90,11 @@ final class ProbedLab implements AutoCloseable {
     }
 
     void create() throws InterruptedException {
-        live.folder().record(live.lab());
-        live.create(live.lab().nodes(), _ -> {});
+        live.folder().record(live.spec());
+        live.create(live.spec().nodes(), _ -> {});
         live.faultDaemon().setRelayMode(RelayMode.ALL);
-        for (var node : live.lab().nodes()) {
-            live.provision(node, BootstrapConfig.newCluster(live.lab(), live.driver()));
+        for (var node : live.spec().nodes()) {
+            live.provision(node, BootstrapConfig.newCluster(live.spec(), live.driver()));
             live.launch(node);
         }
         for (int turtle : List.of(1, 2, 3)) {
@@ -113,7 +113,7 @@ final class ProbedLab implements AutoCloseable {
 
     private InetAddress address(int turtle) {
         return InetAddress.ofLiteral(
-                live.driver().location(live.lab().node("turtle" + turtle)).address());
+                live.driver().location(live.spec().node("turtle" + turtle)).address());
     }
 
     Connection connect(int from, int to) throws IOException {

@@ -40,7 +40,7 @@ class DownActionIT {
 
     @Test
     void itReportsOnlyTheStepsOfEachNode() throws InterruptedException {
-        lab.signal(lab.lab().node("turtle2"), Signal.KILL);
+        lab.signal(lab.spec().node("turtle2"), Signal.KILL);
         driver.ignoringSigterm.add("turtle3");
         new DownAction(lab, progress, TIMEOUT).run();
         assertThat(progress.of("turtle1")).containsExactly("stopping", "stopped", "removed");

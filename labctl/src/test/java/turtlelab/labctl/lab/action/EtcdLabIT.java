@@ -73,9 +73,9 @@ class EtcdLabIT {
 
     @Test
     void aWipedNodeThatWasRemovedAndAddedAgainJoinsAtItsStart() throws InterruptedException {
-        lab = lab.withLab(TestLabs.threeTurtles(network));
+        lab = lab.withSpec(TestLabs.threeTurtles(network));
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
-        var node = lab.lab().node("turtle3");
+        var node = lab.spec().node("turtle3");
         var faults = new FaultInjector(lab, ProgressReporter.silent());
         faults.add(FaultSpec.parse("wipe turtle3"), true);
         var leader =

@@ -31,7 +31,7 @@ class MachineStartIT {
                 driver,
                 TestLabs.surroundings(folder));
         var start = new StartAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5));
-        return assertThatThrownBy(() -> start.run(lab.lab().nodes()));
+        return assertThatThrownBy(() -> start.run(lab.spec().nodes()));
     }
 
     @Test

@@ -51,10 +51,10 @@ class RelocationNoticeIT {
     void createLab() throws IOException, InterruptedException {
         old = folder.resolve("old");
         lab = open(old);
-        turtle = lab.lab().nodes().getFirst();
-        lab.folder().record(lab.lab());
+        turtle = lab.spec().nodes().getFirst();
+        lab.folder().record(lab.spec());
         lab.create(List.of(turtle), _ -> {});
-        lab.provision(turtle, BootstrapConfig.newCluster(lab.lab(), lab.driver()));
+        lab.provision(turtle, BootstrapConfig.newCluster(lab.spec(), lab.driver()));
         launch(lab, 1);
     }
 

@@ -72,7 +72,7 @@ class RestoreActionIT {
 
     @Test
     void anExistingLabIsLeftAlone() {
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
 
         assertThatThrownBy(() -> restore("never")).hasMessageContaining("labctl down");
     }
@@ -86,7 +86,7 @@ class RestoreActionIT {
 
     @Test
     void etcdIsNeverStartedOnTheDataOfATurtled() throws IOException {
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             var member = lab.driver().location(node).data().resolve("member");
             Files.createFile(Files.createDirectories(member).resolve("state.mv"));
         }
@@ -94,7 +94,7 @@ class RestoreActionIT {
         assertThatThrownBy(new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5))::run)
                 .hasMessageContainingAll("is the data dir of a turtled", "--engine etcd --from");
         assertThat(lab.folder().isRecorded()).as("or `down` would remove them").isFalse();
-        assertThatThrownBy(() -> lab.launch(lab.lab().nodes().getFirst()))
+        assertThatThrownBy(() -> lab.launch(lab.spec().nodes().getFirst()))
                 .hasMessageContaining("is the data dir of a turtled");
     }
 

@@ -47,12 +47,12 @@ class StartActionIT {
 
     private void start(List<String> names) throws InterruptedException {
         new StartAction(lab, progress, Duration.ofSeconds(5))
-                .run(names.stream().map(lab.lab()::node).toList());
+                .run(names.stream().map(lab.spec()::node).toList());
     }
 
     private void provision(String... names) {
         for (var name : names) {
-            lab.provision(lab.lab().node(name), BootstrapConfig.newCluster(lab.lab(), driver));
+            lab.provision(lab.spec().node(name), BootstrapConfig.newCluster(lab.spec(), driver));
         }
     }
 
@@ -81,7 +81,7 @@ class StartActionIT {
     @Test
     void aMachineThatIsLostInTheMiddleLeavesNothingRunningThatDidNotRunBefore() throws InterruptedException {
         provision("turtle1", "turtle2", "turtle3");
-        lab.launch(lab.lab().node("turtle1"));
+        lab.launch(lab.spec().node("turtle1"));
         driver.lost.add("turtle3");
         assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
                 .isInstanceOf(LabException.class)
@@ -146,7 +146,7 @@ class StartActionIT {
     @Test
     void tooFewNodesForAQuorumAreStartedWithoutWaitingForALeader() throws InterruptedException {
         provision("turtle1", "turtle2", "turtle3");
-        driver.founders.addAll(lab.lab().nodes());
+        driver.founders.addAll(lab.spec().nodes());
         driver.complaints.put("turtle3", Integer.MAX_VALUE);
         start(List.of("turtle3"));
         assertThat(driver.running()).hasSize(1);
@@ -168,7 +168,7 @@ class StartActionIT {
     void membersOutsideTheLabCountToo() {
         provision("turtle1", "turtle2", "turtle3");
         driver.founders.addAll(TestLabs.nodes(network, 7));
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             driver.complaints.put(node.name(), Integer.MAX_VALUE);
         }
         assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
@@ -181,7 +181,7 @@ class StartActionIT {
         var nodes = List.of("turtle1", "turtle2", "turtle3");
         provision("turtle1", "turtle2", "turtle3");
         start(nodes);
-        lab.signal(lab.lab().node("turtle3"), Signal.KILL);
+        lab.signal(lab.spec().node("turtle3"), Signal.KILL);
         driver.outcasts.add("turtle3");
         start(nodes);
         var fix = "it is not a member of the cluster: run `labctl replace turtle3`";
@@ -209,9 +209,9 @@ class StartActionIT {
     void aClusterThatStaysUnhealthyIsReportedWithReasonAndLogs() throws InterruptedException {
         provision("turtle1", "turtle2", "turtle3");
         start(List.of("turtle1", "turtle2", "turtle3"));
-        lab.signal(lab.lab().node("turtle2"), Signal.STOP);
+        lab.signal(lab.spec().node("turtle2"), Signal.STOP);
         var patient = new HealthWaiter(lab, ProgressReporter.silent(), Duration.ofSeconds(5));
-        assertThatThrownBy(() -> patient.await(lab.lab().nodes()))
+        assertThatThrownBy(() -> patient.await(lab.spec().nodes()))
                 .isInstanceOfSatisfying(
                         LabException.class, e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNHEALTHY))
                 .hasMessageContaining("not healthy after 5 s")
@@ -221,7 +221,7 @@ class StartActionIT {
     @Test
     void aNodeThatJoinsIsRememberedAndConfiguredToJoin() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
-        var fourth = NodeNumbering.next(lab.lab().nodes());
+        var fourth = NodeNumbering.next(lab.spec().nodes());
         lab.createJoining(fourth, "turtle1=http://x:1,turtle4=http://y:1");
         start(List.of("turtle4"));
         assertThat(lab.conf(fourth).settings()).containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");

@@ -42,7 +42,7 @@ class AddressCheckIT {
                 new DockerDriver(state.path()),
                 TestLabs.surroundings(folder));
         return new AddressCheck(lab, MAC)
-                .findings(lab.lab().nodes()).stream()
+                .findings(lab.spec().nodes()).stream()
                         .filter(Diagnostic::isProblem)
                         .toList();
     }

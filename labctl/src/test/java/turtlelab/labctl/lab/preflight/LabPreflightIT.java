@@ -41,7 +41,7 @@ class LabPreflightIT {
     }
 
     private void check() {
-        new LabPreflight(lab).check(lab.lab().nodes());
+        new LabPreflight(lab).check(lab.spec().nodes());
     }
 
     private static ServerSocket listen(String address, int port) throws IOException {
@@ -86,7 +86,7 @@ class LabPreflightIT {
 
     @Test
     void nodesThatAllHaveDataOfOneClusterKeepIt() throws IOException {
-        for (var node : lab.lab().nodes()) {
+        for (var node : lab.spec().nodes()) {
             data(node.name(), "cdf818194e3a8c32");
         }
         assertThatCode(this::check).doesNotThrowAnyException();
@@ -96,7 +96,7 @@ class LabPreflightIT {
 
     @Test
     void theNodesOfALabThatIsRecordedHaveTheirOwnData() throws IOException {
-        lab.folder().record(lab.lab());
+        lab.folder().record(lab.spec());
         data("turtle2", "cdf818194e3a8c32");
         assertThatCode(this::check).doesNotThrowAnyException();
     }
@@ -105,8 +105,8 @@ class LabPreflightIT {
     @Test
     void aNodeOfAnotherLabIsNamedWithItsLab() throws Exception {
         var other = open(folder.resolve("other lab"));
-        other.folder().record(other.lab());
-        var node = other.lab().nodes().getFirst();
+        other.folder().record(other.spec());
+        var node = other.spec().nodes().getFirst();
         other.create(List.of(node), _ -> {});
         other.driver().launch(node, ShellCommand.of("sleep", "60"));
         long pid = other.process(node).orElseThrow().pid();

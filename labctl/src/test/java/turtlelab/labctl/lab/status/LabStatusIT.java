@@ -76,8 +76,8 @@ class LabStatusIT {
 
     @Test
     void aNodeThatWasRemovedIsToldApartFromOneThatIsDown() throws InterruptedException {
-        lab.signal(lab.lab().node("turtle2"), Signal.KILL);
-        lab.signal(lab.lab().node("turtle3"), Signal.KILL);
+        lab.signal(lab.spec().node("turtle2"), Signal.KILL);
+        lab.signal(lab.spec().node("turtle3"), Signal.KILL);
         driver.remove(driver.id(network.address(4)));
         var reports = new ClusterProbe(lab).probe().reports();
         assertThat(reports)

@@ -12,11 +12,10 @@ import turtlelab.classroom.journal.EventJournal;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabMembership;
-import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.RaftEventSources;
 import turtlelab.labctl.slowmotion.RuleSwitch;
 
@@ -65,7 +64,7 @@ final class LabWatcher implements AutoCloseable {
             }
         }
         publishLab(now);
-        for (var node : now.lab().nodes()) {
+        for (var node : now.spec().nodes()) {
             nodes.computeIfAbsent(
                     node.name(), _ -> new NodeWatcher(() -> lab, node, names, clusters, journal::publish));
         }
@@ -74,14 +73,14 @@ final class LabWatcher implements AutoCloseable {
 
     private void publishLab(LiveLab now) {
         journal.publish(new LabEvent.Lab(
-                now.lab().engine().id(),
-                now.lab().driver(),
+                now.spec().engine().id(),
+                now.spec().driver(),
                 namesIn(now),
                 new RuleSwitch(now).find().map(SafetyRule::warning)));
     }
 
     private static List<String> namesIn(LiveLab lab) {
-        return lab.lab().nodes().stream().map(NodeSpec::name).toList();
+        return lab.spec().nodes().stream().map(NodeSpec::name).toList();
     }
 
     private void serveReaders() {
@@ -98,7 +97,7 @@ final class LabWatcher implements AutoCloseable {
                     .forEach(source -> forReaders.add(source, this::onEvent));
         }
         if (keys.watched().flatMap(this::revision).isEmpty()) {
-            lab.lab().nodes().stream()
+            lab.spec().nodes().stream()
                     .filter(node -> revision(node.name()).isPresent())
                     .findFirst()
                     .ifPresentOrElse(
@@ -127,7 +126,7 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private Duration readFaults() {
-        var faults = new FaultInjector(lab, ProgressReporter.silent()).active();
+        var faults = LabProvider.of(lab).activeFaults();
         journal.publish(
                 new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
         return POLL_INTERVAL;
@@ -183,7 +182,7 @@ final class LabWatcher implements AutoCloseable {
                 .max(Comparator.comparingLong(LabEvent.Log::applied))
                 .map(LabEvent.Log::name);
         var source = view.leader().or(() -> furthest);
-        var known = source.flatMap(name -> LabMembership.fetch(lab, lab.lab().node(name)));
+        var known = source.flatMap(name -> LabMembership.fetch(lab, lab.spec().node(name)));
         known.ifPresent(this::publishMembers);
         membersPolledAt = source.map(_ -> lab.time().nanos());
         return known.isPresent();
@@ -206,7 +205,7 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private LabEvent.Member member(RemoteMember member) {
-        var name = lab.lab().nodes().stream()
+        var name = lab.spec().nodes().stream()
                 .filter(node -> member.peerUrls().contains(lab.urls(node).peer()))
                 .map(NodeSpec::name)
                 .findFirst()

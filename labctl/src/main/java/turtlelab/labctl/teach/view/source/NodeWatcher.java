@@ -13,7 +13,7 @@ import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.PollBackoff;
 import turtlelab.labctl.teach.RpcCounters;
 
@@ -121,7 +121,7 @@ final class NodeWatcher implements AutoCloseable {
 
     private Duration announceExitError() {
         try {
-            var error = health.isStopped() ? new ClusterProbe(lab.get()).readExitError(node) : Optional.<String>empty();
+            var error = health.isStopped() ? LabProvider.of(lab.get()).readExitError(node) : Optional.<String>empty();
             if (error.isPresent() && !error.equals(exitError)) {
                 var text = "%s exited with an error: %s".formatted(node.name(), error.get());
                 listener.accept(List.of(new LabEvent.Moment(LabEvent.Topic.NOTE, Optional.of(node.name()), text)));

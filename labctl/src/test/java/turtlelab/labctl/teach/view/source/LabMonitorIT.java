@@ -122,7 +122,7 @@ class LabMonitorIT {
     }
 
     private void aNodeThatWasKilledIsFoundAgain(LiveLab lab) throws InterruptedException {
-        var nodes = lab.lab().nodes();
+        var nodes = lab.spec().nodes();
         new KillFault(lab, nodes.getFirst()).inject();
         eventually("turtle1 is shown as stopped", this::view, it -> it.condition("turtle1") == LabEvent.Health.STOPPED);
 

@@ -24,7 +24,7 @@ import turtlelab.labctl.setting.LabSettings;
  * @param tls whether all ports require mutual TLS with the lab's CA
  * @param binaries the etcd programs by node name, or by {@link #ALL_NODES}
  */
-public record Lab(
+public record LabSpec(
         String driver,
         Engine engine,
         String token,
@@ -42,7 +42,7 @@ public record Lab(
 
     private static final Pattern HEAP = Pattern.compile("[1-9][0-9]*[kKmMgG]");
 
-    public Lab {
+    public LabSpec {
         nodes = List.copyOf(nodes);
         binaries = Map.copyOf(binaries);
         if (nodes.isEmpty()) {
@@ -61,7 +61,8 @@ public record Lab(
     }
 
     /** Creates a lab with default settings. */
-    public Lab(String driver, Engine engine, String token, String heap, Ports ports, String box, List<NodeSpec> nodes) {
+    public LabSpec(
+            String driver, Engine engine, String token, String heap, Ports ports, String box, List<NodeSpec> nodes) {
         this(driver, engine, token, heap, ports, BoxSource.named(box), nodes, LabSettings.NONE, false, Map.of());
     }
 
@@ -92,20 +93,20 @@ public record Lab(
         return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
 
-    public Lab withDriver(String other) {
-        return new Lab(other, engine, token, heap, ports, box, nodes, settings, tls, binaries);
+    public LabSpec withDriver(String other) {
+        return new LabSpec(other, engine, token, heap, ports, box, nodes, settings, tls, binaries);
     }
 
-    public Lab withEngine(Engine other) {
-        return new Lab(driver, other, token, heap, ports, box, nodes, settings, tls, binaries);
+    public LabSpec withEngine(Engine other) {
+        return new LabSpec(driver, other, token, heap, ports, box, nodes, settings, tls, binaries);
     }
 
-    public Lab withNodes(List<NodeSpec> others) {
-        return new Lab(driver, engine, token, heap, ports, box, others, settings, tls, binaries);
+    public LabSpec withNodes(List<NodeSpec> others) {
+        return new LabSpec(driver, engine, token, heap, ports, box, others, settings, tls, binaries);
     }
 
-    public Lab withHeap(String other) {
-        return new Lab(driver, engine, token, other, ports, box, nodes, settings, tls, binaries);
+    public LabSpec withHeap(String other) {
+        return new LabSpec(driver, engine, token, other, ports, box, nodes, settings, tls, binaries);
     }
 
     /** The etcd program that was chosen for a node. */
@@ -114,11 +115,11 @@ public record Lab(
     }
 
     /** The same lab with another etcd on these nodes. Once all have it, so do future ones. */
-    public Lab withBinary(List<NodeSpec> some, String binary) {
+    public LabSpec withBinary(List<NodeSpec> some, String binary) {
         var chosen = new HashMap<>(binaries);
         some.forEach(it -> chosen.put(it.name(), binary));
         boolean isUniform = nodes.stream().allMatch(it -> binary.equals(chosen.get(it.name())));
-        return new Lab(
+        return new LabSpec(
                 driver,
                 engine,
                 token,
@@ -131,8 +132,8 @@ public record Lab(
                 isUniform ? Map.of(ALL_NODES, binary) : chosen);
     }
 
-    public Lab withTls(boolean other) {
-        return new Lab(driver, engine, token, heap, ports, box, nodes, settings, other, binaries);
+    public LabSpec withTls(boolean other) {
+        return new LabSpec(driver, engine, token, heap, ports, box, nodes, settings, other, binaries);
     }
 
     /** The URL for a node's {@code HOST:PORT}, with the lab's scheme. */
@@ -140,19 +141,19 @@ public record Lab(
         return (tls ? "https://" : "http://") + hostPort;
     }
 
-    public Lab withSettings(LabSettings others) {
-        return new Lab(driver, engine, token, heap, ports, box, nodes, others, tls, binaries);
+    public LabSpec withSettings(LabSettings others) {
+        return new LabSpec(driver, engine, token, heap, ports, box, nodes, others, tls, binaries);
     }
 
     /** The same lab with its machines on another network, such as {@code 192.168.56}. */
-    public Lab onNetwork(String prefix) {
+    public LabSpec onNetwork(String prefix) {
         return withNodes(nodes.stream()
                 .map(it -> new NodeSpec(it.name(), it.local(), moved(prefix, it.vm())))
                 .toList());
     }
 
     /** The same lab with its processes on other loopback addresses. */
-    Lab onLoopback(String prefix) {
+    LabSpec onLoopback(String prefix) {
         return withNodes(nodes.stream()
                 .map(it -> new NodeSpec(it.name(), moved(prefix, it.local()), it.vm()))
                 .toList());
@@ -163,7 +164,7 @@ public record Lab(
     }
 
     /** The same lab with this many nodes, truncated or extended at the end. */
-    public Lab withNodes(int count) {
+    public LabSpec withNodes(int count) {
         var wanted = new ArrayList<>(nodes.subList(0, Math.min(count, nodes.size())));
         while (wanted.size() < count) {
             wanted.add(NodeNumbering.next(wanted));

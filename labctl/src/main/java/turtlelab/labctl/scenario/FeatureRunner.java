@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.test;
+package turtlelab.labctl.scenario;
 
 import java.io.IOException;
 import java.io.PrintStream;

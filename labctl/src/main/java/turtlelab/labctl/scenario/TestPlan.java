@@ -1,9 +1,9 @@
-package turtlelab.labctl.cli.test;
+package turtlelab.labctl.scenario;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 
@@ -16,7 +16,7 @@ import turtlelab.labctl.lab.RelayMode;
  */
 public record TestPlan(
         Selection selection,
-        Lab lab,
+        LabSpec lab,
         Optional<LiveLab> runningLab,
         RelayMode relay,
         int timeoutFactor,

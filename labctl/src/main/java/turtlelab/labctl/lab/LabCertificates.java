@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.action;
+package turtlelab.labctl.lab;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,6 @@ import turtlelab.labctl.cert.CertStatus;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.NodeCertificates;
-import turtlelab.labctl.lab.LiveLab;
 
 /** The operations on all certificates of an existing or planned lab. */
 public record LabCertificates(LiveLab lab) {
@@ -53,10 +52,10 @@ public record LabCertificates(LiveLab lab) {
     }
 
     private boolean isSecured() {
-        return lab.lab().tls() && lab.folder().isRecorded();
+        return lab.spec().tls() && lab.folder().isRecorded();
     }
 
     private Stream<NodeCertificates> nodes() {
-        return lab.lab().nodes().stream().map(lab::certificates);
+        return lab.spec().nodes().stream().map(lab::certificates);
     }
 }

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.render;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

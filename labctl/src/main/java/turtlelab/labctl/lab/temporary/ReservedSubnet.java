@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.action;
+package turtlelab.labctl.lab.temporary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.render;
 
 import turtlelab.drivers.exec.LabException;
 

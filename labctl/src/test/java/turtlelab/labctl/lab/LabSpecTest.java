@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fixture.TestLabs;
 
-class LabTest {
+class LabSpecTest {
 
-    private final Lab three = TestLabs.threeTurtles();
+    private final LabSpec three = TestLabs.threeTurtles();
 
     @Test
     void moreNodesGoOnAfterTheLast() {

@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.action;
+package turtlelab.labctl.lab.temporary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,8 +69,8 @@ class ReservedSubnetIT {
         try (var one = TemporaryLab.open(Engine.ETCD, "64m", 3);
                 var other = TemporaryLab.open(Engine.ETCD, "64m", 3)) {
             var addresses = new HashSet<String>();
-            one.live().lab().nodes().forEach(node -> addresses.add(node.local()));
-            other.live().lab().nodes().forEach(node -> addresses.add(node.local()));
+            one.live().spec().nodes().forEach(node -> addresses.add(node.local()));
+            other.live().spec().nodes().forEach(node -> addresses.add(node.local()));
             assertThat(addresses).hasSize(6);
         }
     }

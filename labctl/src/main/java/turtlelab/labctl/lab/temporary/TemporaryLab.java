@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.action;
+package turtlelab.labctl.lab.temporary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,11 +14,12 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.local.ExitWatchdog;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
 import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -50,18 +51,18 @@ public final class TemporaryLab implements AutoCloseable {
      * @param count the number of nodes, which are named after the engine
      */
     public static TemporaryLab open(Engine engine, String heap, int count) {
-        return open(
-                net -> new Lab("local", engine, "spare", heap, Ports.STANDARD, "none", net.nodes(engine.id(), count)));
+        return open(net ->
+                new LabSpec("local", engine, "spare", heap, Ports.STANDARD, "none", net.nodes(engine.id(), count)));
     }
 
     /** Allocates a short-lived lab that differs from this one only in its addresses. */
-    public static TemporaryLab open(Lab template) {
+    public static TemporaryLab open(LabSpec template) {
         var lab = open(net -> template.withNodes(net.adopt(template.nodes())));
         lab.live.folder().markShortLived();
         return lab;
     }
 
-    private static TemporaryLab open(Function<ReservedSubnet, Lab> plan) {
+    private static TemporaryLab open(Function<ReservedSubnet, LabSpec> plan) {
         var net = ReservedSubnet.reserve();
         try {
             var lab = plan.apply(net);
@@ -96,7 +97,7 @@ public final class TemporaryLab implements AutoCloseable {
     public void close() {
         boolean interrupted = Thread.interrupted();
         try {
-            remove(live.folder(), Optional.of(live.lab()));
+            remove(live.folder(), Optional.of(live.spec()));
             watchdog.close();
         } catch (InterruptedException _) {
             interrupted = true;
@@ -112,11 +113,11 @@ public final class TemporaryLab implements AutoCloseable {
      * Prefers the record to the plan, since another labctl may have added nodes. The daemons are
      * killed: the data is not needed, and in a graceful stop the last would wait for the others.
      */
-    private static void remove(LabFolder folder, Optional<Lab> planned) throws InterruptedException {
+    private static void remove(LabFolder folder, Optional<LabSpec> planned) throws InterruptedException {
         var recorded = folder.recorded().or(() -> planned);
         if (recorded.isPresent()) {
             var lab = LiveLab.on(recorded.get(), folder);
-            InParallel.forEach(lab.lab().nodes(), node -> lab.signal(node, Signal.KILL));
+            InParallel.forEach(lab.spec().nodes(), node -> lab.signal(node, Signal.KILL));
             new DownAction(lab, ProgressReporter.silent(), STOP_TIMEOUT).run();
         }
         var temporary = folder.path().resolveSibling("");
