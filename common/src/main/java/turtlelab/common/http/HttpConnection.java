@@ -25,6 +25,7 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.SocketUrl;
 import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.tls.Tls;
@@ -71,6 +72,9 @@ public final class HttpConnection implements AutoCloseable {
             connection.protocol.bind(secure ? handshake(socket, server, tls) : socket);
             return connection;
         } catch (IOException | RuntimeException e) {
+            if (DebugLog.isOn()) {
+                DebugLog.trace("connect %s -> %s".formatted(url, e));
+            }
             socket.close();
             throw e;
         }
@@ -109,6 +113,24 @@ public final class HttpConnection implements AutoCloseable {
 
     /** Sends a request once, and waits for the response's headers. */
     public Response send(SimpleHttp.Request request, Duration timeout) throws IOException {
+        try {
+            var response = exchange(request, timeout);
+            trace(request, response.status());
+            return response;
+        } catch (IOException e) {
+            trace(request, e);
+            throw e;
+        }
+    }
+
+    /** Bodies and headers are left out, since they hold passwords, tokens and the user's data. */
+    private static void trace(SimpleHttp.Request request, Object outcome) {
+        if (DebugLog.isOn()) {
+            DebugLog.trace("%s %s -> %s".formatted(request.method(), request.url(), outcome));
+        }
+    }
+
+    private Response exchange(SimpleHttp.Request request, Duration timeout) throws IOException {
         var message = encode(request);
         socket.limit(timeout);
         try {

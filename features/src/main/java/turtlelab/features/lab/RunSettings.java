@@ -12,7 +12,7 @@ import turtlelab.labctl.provider.CliSession;
 /**
  * The settings of all scenarios in this JVM. They are global because Cucumber creates the steps.
  *
- * @param lab the driver, engine and settings of every lab
+ * @param spec the driver, engine and settings of every lab
  * @param sites provides a site for a number of nodes, or skips the scenario
  * @param evidence the folder for logs and histories
  * @param session the user's working directory and environment, for commands
@@ -20,7 +20,7 @@ import turtlelab.labctl.provider.CliSession;
  * @param tested collects the descriptions of the labs that were used
  */
 public record RunSettings(
-        LabSpec lab,
+        LabSpec spec,
         IntFunction<LabSite> sites,
         Path evidence,
         CliSession session,
@@ -30,8 +30,8 @@ public record RunSettings(
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
 
     /** The settings of a run that has used no lab yet. */
-    public RunSettings(LabSpec lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
-        this(lab, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
+    public RunSettings(LabSpec spec, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
+        this(spec, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
     }
 
     public static RunSettings current() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
@@ -45,6 +46,7 @@ public final class ProcessGroup implements AutoCloseable {
     public static ProcessGroup start(ShellCommand command) {
         var args = new ArrayList<>(DetachedProcess.detachPrefix());
         args.addAll(command.args());
+        DebugLog.traceCommand(args);
         var builder = new ProcessBuilder(args).redirectErrorStream(true);
         builder.redirectInput(new File("/dev/null"));
         Optional.ofNullable(command.folder()).ifPresent(it -> builder.directory(it.toFile()));

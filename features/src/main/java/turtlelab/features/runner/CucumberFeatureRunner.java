@@ -54,7 +54,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
             }
             prepareProgram(plan, session);
             report.prepare();
-            var settings = new RunSettings(plan.lab(), sites(plan), report.evidence(), session, plan.strict());
+            var settings = new RunSettings(plan.spec(), sites(plan), report.evidence(), session, plan.strict());
             settings.install();
             var progress = new ProgressPrinter(streams.err(), locations, scenarios);
             var stdout = System.out;
@@ -90,14 +90,14 @@ public final class CucumberFeatureRunner implements FeatureRunner {
     private static void prepareProgram(TestPlan plan, CliSession session) throws InterruptedException {
         if (plan.runningLab().isEmpty()) {
             var unused = new LabFolder(session.folder().resolve(LabFolder.NAME));
-            LiveLab.on(plan.lab(), unused).prepare(session.streams().err()::println);
+            LiveLab.on(plan.spec(), unused).prepare(session.streams().err()::println);
         }
     }
 
     private static IntFunction<LabSite> sites(TestPlan plan) {
         return plan.runningLab().isPresent()
                 ? new RunningSite(plan.runningLab().get())::withNodes
-                : count -> new TemporarySite(plan.lab().withNodes(count), plan.relay());
+                : count -> new TemporarySite(plan.spec().withNodes(count), plan.relay());
     }
 
     /** Returns false after Ctrl-C. */

@@ -30,7 +30,7 @@ public final class LabSteps {
     @StepDoc(order = 1, value = "Begins a scenario with a lab of the configured size, or with the running lab.")
     @Given("a healthy lab")
     public void aHealthyLab() throws InterruptedException {
-        ScenarioLabHolder.current().provide(RunSettings.current().lab().nodes().size());
+        ScenarioLabHolder.current().provide(RunSettings.current().spec().nodes().size());
     }
 
     @StepDoc(order = 2, value = "The same with 1 to 9 nodes. It is skipped if the running lab has another size.")

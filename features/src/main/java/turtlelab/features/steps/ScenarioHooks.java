@@ -57,7 +57,7 @@ public final class ScenarioHooks {
     /** A scenario tagged {@code @needs-pause} runs only on drivers that support {@code PAUSE}. */
     @Before(order = 1)
     public void skipByTags(Scenario scenario) {
-        var lab = RunSettings.current().lab();
+        var lab = RunSettings.current().spec();
         var capabilities = Drivers.open(lab.driver(), Path.of("")).capabilities();
         for (var tag : scenario.getSourceTagNames()) {
             boolean isMet = switch (tag) {

@@ -81,10 +81,10 @@ public final class DiscoveryLabFixture implements AutoCloseable {
         var file = LabFile.read(home.resolve(LabFile.NAME));
         lab = LiveLab.on(
                 file.withDriver("local")
-                        .withEngine(RunSettings.current().lab().engine())
+                        .withEngine(RunSettings.current().spec().engine())
                         .withNodes(nodes),
                 new LabFolder(home.resolve("features/target/token-lab-"
-                        + RunSettings.current().lab().engine())));
+                        + RunSettings.current().spec().engine())));
     }
 
     /** Starts the nodes at once, and waits until all are healthy. */

@@ -53,6 +53,22 @@ public record EtcdctlLine(String command, ParsedFlags flags) {
                 new Pflags(concat(V3Flags.GLOBAL, command.flags())).parse(CommandLocator.complete(args)));
     }
 
+    /** The same for the arguments of etcdutl, which shares its snapshot commands with etcdctl. */
+    public static EtcdctlLine parseEtcdutl(List<String> args) {
+        var words = CommandLocator.of(args);
+        if (words.indexOf("hashkv") == 0 && !EtcdctlMain.asksForHelp(args)) {
+            return of("etcdutl", "hashkv", new Pflags(EtcdutlMain.HASH_FLAGS).parse(args));
+        }
+        var line = parse(args, Map.of("ETCDCTL_API", "3"));
+        if (line.command.equals("v3 defrag")) {
+            return new EtcdctlLine("etcdutl defrag", line.flags);
+        }
+        if (!line.command.matches("v3 (snapshot (status|restore)|version|help)")) {
+            throw unknown(words);
+        }
+        return line;
+    }
+
     private static EtcdctlLine of(String api, String name, ParsedFlags flags) {
         var words = List.of(name.split(" ", -1));
         var all = flags.args();
@@ -79,6 +95,10 @@ public record EtcdctlLine(String command, ParsedFlags flags) {
                             .map(FlagSpec::name)
                             .toList());
         }
+        all.put(
+                "etcdutl hashkv",
+                EtcdutlMain.HASH_FLAGS.stream().map(FlagSpec::name).toList());
+        all.put("etcdutl defrag", List.of("data-dir"));
         return all;
     }
 

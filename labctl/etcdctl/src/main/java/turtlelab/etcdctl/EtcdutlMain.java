@@ -27,7 +27,7 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
   version
 """;
 
-    private static final List<FlagSpec> HASH_FLAGS = List.of(
+    static final List<FlagSpec> HASH_FLAGS = List.of(
             FlagSpec.number("rev", "up to this revision"),
             FlagSpec.text("write-out", "the format").or('w'));
 

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
@@ -146,6 +147,7 @@ public final class AutoClusterDemo implements AutoCloseable {
         command.addAll(List.of("--data-dir", folder.resolve("h" + number).toString()));
         command.addAll(List.of("--auto-settle", "2s"));
         Files.createDirectories(folder);
+        DebugLog.traceCommand(command);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.redirectOutput(log(number).toFile());
         builder.environment().keySet().removeIf(name -> name.matches("(ETCD|MGMT)_.*"));

@@ -22,13 +22,13 @@ import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.v3.V3Subcommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.membership.QuorumAddGuard;
-import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabProvider;
 
 /**
@@ -85,7 +85,7 @@ final class CtlCommand {
         if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints(args, env)) {
             return env;
         }
-        LabOptions.findIn(session)
+        LabFinder.findIn(session)
                 .map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
                 .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
                 .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
@@ -112,7 +112,7 @@ final class CtlCommand {
     /** Adds the quorum guard and, if the target is a TLS lab, root's client certificate. */
     static CtlContext inLab(CtlContext ctlContext, CliSession session, List<String> args) {
         Supplier<Optional<LiveLab>> target =
-                () -> LabOptions.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
+                () -> LabFinder.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
         boolean hasCertificates = Files.exists(folder(session).certificates());
         var files = (hasCertificates ? target.get() : Optional.<LiveLab>empty())
                 .filter(it -> it.spec().tls())

@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.client.grpc.GrpcChannels;
@@ -21,8 +23,8 @@ import turtlelab.etcdctl.EtcdutlMain;
 import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.labctl.cli.room.RoomAgent;
-import turtlelab.labctl.cli.support.CommandInterpreter;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.debug.DebugOutput;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
@@ -34,6 +36,7 @@ import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.PrintStreamWriter;
 import turtlelab.labctl.render.ProgramName;
 import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.teach.command.CommandInterpreter;
 
 /** The entry point of labctl. When launched as etcdctl it delegates to {@link EtcdctlMain}. */
 @Command(
@@ -45,6 +48,8 @@ import turtlelab.labctl.render.Terminal;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "%nBegin with `labctl up`; `labctl help COMMAND` explains a command.",
+            "`labctl --debug COMMAND`, or LABCTL_DEBUG=1, shows its child commands and requests,"
+                    + " and the causes of errors.",
             "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race, 7 check failed,"
                     + " 8 nothing proved."
         })
@@ -69,7 +74,8 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
     }
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
-    public static void main(String... args) {
+    public static void main(String... given) {
+        var args = takeDebugFlag(given);
         UserLocale.findUndecoded(args).ifPresent(it -> {
             System.err.println((isEtcdctl() ? "Error: " : "labctl: ") + it);
             System.exit(ExitCodes.USAGE);
@@ -82,6 +88,23 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         // this thread needs last.
         Thread.ofPlatform().daemon().name("preload").start(isClient ? GrpcChannels::preload : LabFolder::preload);
         System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(args));
+    }
+
+    /** Turns the trace on if it is asked for, and returns the other arguments. etcdctl has a --debug of its own. */
+    private static String[] takeDebugFlag(String... given) {
+        var args = new ArrayList<>(List.of(given));
+        int at = args.indexOf(DebugOutput.FLAG);
+        boolean isOwn = at >= 0
+                && !isEtcdctl()
+                && at < SeatArguments.ownCount(args)
+                && !args.subList(0, at).contains(CtlCommand.NAME);
+        if (isOwn) {
+            args.remove(at);
+        }
+        if (isOwn || DebugOutput.isRequestedBy(System.getenv())) {
+            DebugOutput.enable(System.err, System.getenv());
+        }
+        return args.toArray(new String[0]);
     }
 
     private static boolean isCtl(String... args) {
@@ -148,18 +171,6 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
     @Override
     public int callEtcdctl(CliSession other, List<String> args) {
         return CommandRecorder.run(other, new Labctl(other).inFull(args), it -> new Labctl(it).etcdctl(args));
-    }
-
-    @Override
-    public CommandLine.ParseResult parse(List<String> args) {
-        var words = args.toArray(String[]::new);
-        var line = new Labctl(session, false).commandLine(LabctlCommands.neededBy(words));
-        return line.parseArgs(ArgumentReorderer.reorder(line, LegacySpellings.translate(words)));
-    }
-
-    @Override
-    public CommandLine describe() {
-        return commandLine(LabctlCommands.neededBy());
     }
 
     /**
@@ -238,25 +249,31 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     CommandLine commandLine(List<Class<?>> commands) {
         var line = new CommandLine(this);
-        // A subcommand's modelTransformer is applied only if it has its own CommandLine.
-        commands.forEach(command -> line.addSubcommand(new CommandLine(command)));
+        addCommands(line, commands);
         var streams = session.streams();
         line.setOut(PrintStreamWriter.on(streams.out()));
         line.setErr(PrintStreamWriter.on(streams.err()));
         line.setUsageHelpWidth(Math.max(MIN_WIDTH, HELP_WIDTH - invokedName().extraWidth()));
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
                 session.terminal().colours() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
-        line.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
+
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
-        addSharedOptions(line);
         session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
         line.setExpandAtFiles(isTopLevel); // a page or a lesson must not read files that way
         line.setExecutionStrategy(this::runAndRegister);
-        line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setParameterExceptionHandler((e, _) -> usageError(e));
         line.setExecutionExceptionHandler((e, _, _) -> failed(e));
         return line;
+    }
+
+    /** Gives the root these commands, with all settings that affect how they are parsed. */
+    static void addCommands(CommandLine root, List<Class<?>> commands) {
+        // A subcommand's modelTransformer is applied only if it has its own CommandLine.
+        commands.forEach(command -> root.addSubcommand(new CommandLine(command)));
+        root.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
+        addSharedOptions(root);
+        root.setCaseInsensitiveEnumValuesAllowed(true);
     }
 
     private static void addSharedOptions(CommandLine command) {
@@ -288,6 +305,9 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         messages.forEach(line -> err.println("labctl: " + line));
         if (messages.isEmpty()) {
             e.printStackTrace(err);
+            DebugLog.recordFailure("a command failed", e);
+        } else {
+            DebugLog.trace("the cause", e);
         }
         return ExitCodes.of(e);
     }

@@ -41,7 +41,7 @@ record SeatArguments(CliSession session, List<String> args) {
      * The number of labctl's own arguments, excluding those after {@code --} or of a command to
      * run.
      */
-    private static int ownCount(List<String> args) {
+    static int ownCount(List<String> args) {
         int positional = 0;
         boolean isExec = false;
         for (int i = 0; i < args.size(); i++) {

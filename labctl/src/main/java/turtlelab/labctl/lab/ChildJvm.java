@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.debug.DebugOutput;
 
 /**
  * A builder of commands for a small JVM with labctl's classes, for work that outlives a command.
@@ -58,6 +59,7 @@ public final class ChildJvm {
                         .filter(it -> !it.isEmpty())
                         .map(it -> Path.of(it).toAbsolutePath().toString())
                         .collect(Collectors.joining(File.pathSeparator)));
+        environment.put(DebugOutput.VARIABLE, "0"); // nobody reads its output, which would grow without a bound
         environment.put("TURTLE_BUILD", "never"); // a restarted node must run the same build
         return ShellCommand.of(argv).with(environment);
     }

@@ -28,7 +28,7 @@ public final class LabFile {
 
     /** The default lab of three turtles. */
     public static LabSpec defaults() {
-        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null, null).lab();
+        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null, null).spec();
     }
 
     /** Whether there is such a file, readable or not. */
@@ -66,7 +66,7 @@ public final class LabFile {
     }
 
     private static LabSpec lab(YamlFile file) {
-        return file.expand("nodes", NodeDraft::expand).as(Draft.class, Draft::lab);
+        return file.expand("nodes", NodeDraft::expand).as(Draft.class, Draft::spec);
     }
 
     /** The file's schema; omitted keys have defaults. */
@@ -82,7 +82,7 @@ public final class LabFile {
             @Nullable Boolean tls,
             @Nullable String binary) {
 
-        LabSpec lab() {
+        LabSpec spec() {
             var drafts = requireNonNullElse(nodes, NodeDraft.THREE);
             var specs = NodeDraft.nodes(drafts);
             var binaries = new HashMap<String, String>();

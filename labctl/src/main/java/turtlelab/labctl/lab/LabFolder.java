@@ -181,6 +181,11 @@ public final class LabFolder {
         return path.resolve("certs");
     }
 
+    /** The folder for the logs of the room and the view. It is beside this one, since both outlive a lab. */
+    public Path serverLogs() {
+        return path.resolveSibling(path.getFileName() + "-logs");
+    }
+
     /** The event log of the view, kept for the lifetime of the lab. */
     public Path eventLog() {
         return saved().resolve("view.jsonl");

@@ -8,6 +8,7 @@ import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Seat;
 
 /**
  * A finder of the lab in one location. An existing lab keeps the configuration that it was created
@@ -16,6 +17,36 @@ import turtlelab.labctl.lab.LiveLab;
 public record LabFinder(CliSession session, LabLocation location, Optional<String> driver, Optional<Engine> engine) {
 
     private static final String ELECTION_TIMEOUT = "election-timeout";
+
+    private static final String NO_LAB = "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
+
+    /** A finder of the session's default lab. */
+    public static LabFinder in(CliSession session) {
+        return new LabFinder(session, LabLocation.of(null, session), Optional.empty(), Optional.empty());
+    }
+
+    /** The session's existing lab. Unlike {@link #find}, it reads no lab file where nothing was created. */
+    public static Optional<LiveLab> findIn(CliSession session) {
+        var finder = in(session);
+        boolean exists = finder.location.folder().isRecorded()
+                || finder.location.machines().isPresent();
+        return exists ? finder.find() : Optional.empty();
+    }
+
+    /** The existing lab; throws a {@link LabException} if there is none. */
+    public LiveLab existing() {
+        return find().orElseThrow(() ->
+                LabException.invalid(NO_LAB.formatted(location.folder().path().getParent()) + seatHint()));
+    }
+
+    /** An extra message line if other seats have labs here; otherwise empty. */
+    public String seatHint() {
+        var seats = location.seats().stream().map(Seat::toString).toList();
+        return seats.isEmpty()
+                ? ""
+                : "%nSeats with a lab here: %s. Name yours by --seat N, or export LAB_SEAT=N"
+                        .formatted(String.join(", ", seats));
+    }
 
     /** The existing lab, if any. */
     public Optional<LiveLab> find() {

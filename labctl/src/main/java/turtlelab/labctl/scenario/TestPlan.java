@@ -10,13 +10,13 @@ import turtlelab.labctl.lab.RelayMode;
 /**
  * A validated request to run features.
  *
- * @param lab the running lab's configuration, or the template of temporary labs
+ * @param spec the running lab's configuration, or the template of temporary labs
  * @param runningLab empty to use temporary labs
  * @param strict whether skips and warnings fail the run
  */
 public record TestPlan(
         Selection selection,
-        LabSpec lab,
+        LabSpec spec,
         Optional<LiveLab> runningLab,
         RelayMode relay,
         int timeoutFactor,

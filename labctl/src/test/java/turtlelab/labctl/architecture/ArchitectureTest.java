@@ -21,7 +21,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("provider"),
             List.of("fault"),
             List.of("lab"),
-            List.of("client", "cert", "tools"),
+            List.of("client", "cert", "tools", "debug"),
             List.of("setting"),
             List.of("render"));
 

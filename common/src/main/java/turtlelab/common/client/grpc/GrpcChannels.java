@@ -21,6 +21,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.SocketUrl;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.tls.Tls;
@@ -54,10 +55,11 @@ public final class GrpcChannels {
                         .trustManager(client.tls().trustManager())
                         .build()
                 : InsecureChannelCredentials.create();
-        return SocketUrl.parse(endpoint)
+        var builder = SocketUrl.parse(endpoint)
                 .map(url -> UnixGrpcChannels.to(url, credentials))
                 .orElseGet(() -> tcpChannel(address(endpoint), credentials))
                 .directExecutor();
+        return DebugLog.isOn() ? builder.intercept(new TracingInterceptor(endpoint)) : builder;
     }
 
     /** gRPC rejects an address whose name has an underscore, but accepts it as an authority. */

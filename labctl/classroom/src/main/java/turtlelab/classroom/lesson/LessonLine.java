@@ -1,6 +1,7 @@
 package turtlelab.classroom.lesson;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.Clauses;
 
@@ -13,6 +14,9 @@ public sealed interface LessonLine {
      * @param input its standard input
      */
     record Run(List<String> args, boolean fails, String input) implements LessonLine {
+        /** The programs besides labctl. */
+        public static final Set<String> CLIENTS = Set.of("etcdctl", "etcdutl", "kubectl");
+
         public String command() {
             return args.getFirst();
         }

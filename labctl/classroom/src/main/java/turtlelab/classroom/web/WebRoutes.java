@@ -3,10 +3,12 @@ package turtlelab.classroom.web;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.Json;
 
 /**
@@ -97,6 +99,13 @@ public final class WebRoutes {
             refuse(http, e);
         } catch (InterruptedException _) {
             refuse(http, new WebException(503, "The server is shutting down."));
+        } catch (IOException | RuntimeException e) {
+            if (e instanceof IOException
+                    && (e instanceof EOFException || http.res().isCommitted())) {
+                throw e; // the client has gone
+            }
+            DebugLog.recordFailure(http.method() + " " + http.path(), e);
+            refuse(http, new WebException(500, "The server has failed. Its log has the cause."));
         }
     }
 

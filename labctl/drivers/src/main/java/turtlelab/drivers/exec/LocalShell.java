@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.text.AtomicFile;
@@ -32,7 +33,7 @@ public final class LocalShell implements Shell {
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new CommandFailedException(command, "did not end within " + timeout.toSeconds() + " s");
             }
-            return new ShellOutput(process.exitValue(), reader.await(out), reader.await(err));
+            return traced(command, new ShellOutput(process.exitValue(), reader.await(out), reader.await(err)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException(command, "interrupted");
@@ -59,7 +60,7 @@ public final class LocalShell implements Shell {
             var out = reader.lines(process.getInputStream(), line);
             var err = reader.readAll(process.getErrorStream());
             int exit = process.waitFor();
-            return new ShellOutput(exit, reader.await(out), reader.await(err));
+            return traced(command, new ShellOutput(exit, reader.await(out), reader.await(err)));
         } finally {
             process.destroyForcibly();
         }
@@ -102,10 +103,22 @@ public final class LocalShell implements Shell {
     }
 
     private static Process start(ShellCommand command, ProcessBuilder builder) {
+        DebugLog.traceCommand(command.args());
         try {
             return builder.start();
         } catch (IOException e) {
             throw new CommandFailedException(command, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static ShellOutput traced(ShellCommand command, ShellOutput output) {
+        if (DebugLog.isOn() && !output.succeeded()) {
+            DebugLog.trace("%s exited with %d %s"
+                    .formatted(
+                            command.args().getFirst(),
+                            output.exitCode(),
+                            output.err().strip()));
+        }
+        return output;
     }
 }

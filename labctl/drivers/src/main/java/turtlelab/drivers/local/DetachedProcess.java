@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.LockFile;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.NodeProcess;
@@ -63,6 +64,7 @@ public final class DetachedProcess {
     }
 
     private void start(List<String> prefix, ShellCommand daemon) throws IOException {
+        DebugLog.traceCommand(daemon.args());
         var output = Redirect.appendTo(log.toFile());
         var builder = new ProcessBuilder(detached(prefix, daemon))
                 .directory(home.toFile())

@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.exec.CommandFailedException;
@@ -79,6 +80,7 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
 
     /** Starts the command with piped input and output; the caller destroys the process. */
     public Process open(ShellCommand command) throws IOException {
+        DebugLog.traceCommand(remote(command).args());
         return new ProcessBuilder(remote(command).args())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

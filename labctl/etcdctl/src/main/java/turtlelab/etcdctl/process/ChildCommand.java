@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
 
@@ -36,6 +37,7 @@ public record ChildCommand(List<String> command, Map<String, String> environment
      * @throws IOException with Go's message, if it cannot be started
      */
     public int exitStatus(StdStreams streams) throws IOException {
+        DebugLog.traceCommand(command);
         var builder = new ProcessBuilder(command);
         UserLocale.restore(builder.environment());
         builder.environment().putAll(environment);

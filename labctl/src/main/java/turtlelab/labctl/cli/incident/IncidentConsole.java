@@ -7,6 +7,7 @@ import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.teach.incident.IncidentHost;
 import turtlelab.labctl.teach.incident.IncidentSession;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
@@ -21,7 +22,7 @@ record IncidentConsole(LabOptions options, boolean json) {
     }
 
     IncidentSession session() {
-        return IncidentSession.of(IncidentHost.of(options))
+        return IncidentSession.of(IncidentHost.of(options.workspace()))
                 .orElseThrow(() -> OptionValues.invalid("no incident is open: " + nextSteps()));
     }
 
@@ -31,7 +32,7 @@ record IncidentConsole(LabOptions options, boolean json) {
     }
 
     void status() throws InterruptedException {
-        var session = IncidentSession.of(IncidentHost.of(options));
+        var session = IncidentSession.of(IncidentHost.of(options.workspace()));
         if (session.isEmpty()) {
             print(json ? "{ \"state\" : \"none\" }" : "No incident is open: " + nextSteps() + ".");
             return;

@@ -17,10 +17,12 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.teach.incident.IncidentHost;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.LabReplacementGuard;
 import turtlelab.labctl.teach.lesson.LessonTarget;
@@ -85,10 +87,11 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (random && all.size() == 1) {
             throw OptionValues.invalid("name an incident or pass --random, not both");
         }
-        var existing = LabOptions.findIn(IncidentHost.sessionIn(options, options.folder())); // whatever its engine is
+        var existing = LabFinder.findIn(
+                IncidentHost.sessionIn(options.workspace(), options.folder())); // whatever its engine is
         var planned = plan(existing);
         new ToolOffer(options.session()).requireEtcd(planned.spec());
-        var host = IncidentHost.of(options, planned);
+        var host = IncidentHost.of(options.workspace(), planned);
         var chance = new SecureRandom();
         var launcher =
                 new IncidentLauncher(host, new LessonTarget(options.engineChoice(), hasMachines(planned)), chance);

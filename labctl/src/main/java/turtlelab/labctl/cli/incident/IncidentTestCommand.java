@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.incident.IncidentHost;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.LessonTarget;
 
@@ -69,7 +70,9 @@ final class IncidentTestCommand implements Callable<Integer> {
                     .withSpec(options.engineChoice().applyTo(temporary.live().spec()));
             lab.prepare(_ -> {}); // a missing engine is an error, and no reason to skip
             var launcher = new IncidentLauncher(
-                    IncidentHost.of(options, lab), new LessonTarget(options.engineChoice(), false), new SecureRandom());
+                    IncidentHost.of(options.workspace(), lab),
+                    new LessonTarget(options.engineChoice(), false),
+                    new SecureRandom());
             var obstacle = launcher.obstacle(incident);
             if (obstacle.isPresent()) {
                 options.session().streams().out().println("skip   " + obstacle.get());

@@ -25,11 +25,13 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.command.LessonCommands;
 import turtlelab.labctl.teach.lesson.LessonController;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
 import turtlelab.labctl.teach.lesson.LessonSession;
 import turtlelab.labctl.teach.lesson.LessonTarget;
 import turtlelab.labctl.teach.lesson.ProgressStore;
+import turtlelab.labctl.teach.lesson.WorkspaceLessonHost;
 
 /** The base class of the {@code labctl lesson} commands. */
 abstract class BaseLessonCommand implements Callable<Integer> {
@@ -91,8 +93,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return options.session();
     }
 
-    final CliLessonContext context() {
-        return new CliLessonContext(options);
+    final WorkspaceLessonHost context() {
+        return new WorkspaceLessonHost(options.workspace());
     }
 
     final ProgressStore store() {
@@ -124,7 +126,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     /** Begins a lesson in the learner's language, and shows this step of it. */
     final int begin(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace, int step)
             throws InterruptedException {
-        var lesson = rawLesson.parse(); // reports errors with the author's file names
+        LessonCommands.validate(rawLesson); // reports errors with the author's file names
+        var lesson = rawLesson.parse();
         var _ = new LessonPrograms(context().programs(), lesson, target)
                 .missingTools().stream()
                         .allMatch(new ToolOffer(session())::offer); // else the start says what is missing

@@ -16,6 +16,7 @@ import turtlelab.common.base.UserLocale;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.command.LessonCommands;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /**
@@ -27,9 +28,9 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
     public LessonCatalog catalog(Optional<Path> origin) {
         try {
             var catalog = load(origin);
-            if (findsIncidents) {
-                catalog.sources().forEach(RawLesson::parseIncident);
-            } // before a lab is replaced
+            if (findsIncidents && origin.isPresent()) {
+                catalog.sources().forEach(LessonCommands::validate); // before a lab is replaced
+            }
             return catalog;
         } catch (InvalidLessonException e) {
             throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);

@@ -9,6 +9,7 @@ import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.LessonPack;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.command.LessonCommands;
 
 /** {@code labctl lesson pack}. */
 @Command(
@@ -36,6 +37,7 @@ final class LessonPackCommand extends BaseLessonCommand {
         var catalog = new LessonCatalog(folders.stream()
                 .flatMap(it -> LessonCatalog.at(here.resolve(it).normalize()).sources().stream())
                 .toList());
+        catalog.sources().forEach(LessonCommands::validate);
         Files.write(here.resolve(pack), LessonPack.of(catalog));
         printer().print("%s holds %s.".formatted(pack, String.join(", ", catalog.names())));
         var kind = catalog.lessons().sources().isEmpty() ? "incident" : "lesson";

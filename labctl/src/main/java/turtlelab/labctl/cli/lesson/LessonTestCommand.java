@@ -16,6 +16,7 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.command.LessonCommands;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
 import turtlelab.labctl.teach.lesson.LessonVerifier;
 
@@ -73,6 +74,9 @@ final class LessonTestCommand extends BaseLessonCommand {
     private Stream<Candidate> candidates(String source) {
         var origin = finder().origin(source);
         var catalog = finder().catalog(origin);
+        if (origin.isPresent()) {
+            catalog.sources().forEach(LessonCommands::validate);
+        }
         return origin.isEmpty()
                 ? catalog.find(source).stream().map(it -> new Candidate(it.parse(), List.of(it.name())))
                 : catalog.sources().stream()

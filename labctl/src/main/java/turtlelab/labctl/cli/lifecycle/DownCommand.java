@@ -41,7 +41,11 @@ public final class DownCommand implements Callable<Integer> {
         if (lab.isPresent()) {
             down(lab.get());
         } else {
-            options.session().streams().err().println("No lab exists: nothing to remove." + options.seatHint());
+            options.session()
+                    .streams()
+                    .err()
+                    .println("No lab exists: nothing to remove."
+                            + options.finder().seatHint());
         }
         var incident = new IncidentStore(options.folder());
         if (incident.isOpen()) {

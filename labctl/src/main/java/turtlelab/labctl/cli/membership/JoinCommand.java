@@ -27,12 +27,12 @@ import turtlelab.common.membership.join.MemberSources;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.EndpointsOption;
-import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.join.DataDirProbe;
 import turtlelab.labctl.join.JoinOutputFormat;
 import turtlelab.labctl.join.JoinSettings;
+import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl join}. */
@@ -185,7 +185,7 @@ public final class JoinCommand implements Callable<Integer> {
 
     /** The joining node's own variables override the certificate for the peer ports. */
     private ClientCredentials credentials(Map<String, String> environment) {
-        var client = EndpointsOption.credentialsFor(flags.seeds, () -> LabOptions.findIn(run.session()), environment);
+        var client = EndpointsOption.credentialsFor(flags.seeds, () -> LabFinder.findIn(run.session()), environment);
         var peer = new TlsFiles(
                 environment.getOrDefault("ETCD_PEER_CERT_FILE", ""),
                 environment.getOrDefault("ETCD_PEER_KEY_FILE", ""),

@@ -20,13 +20,13 @@ import turtlelab.common.tls.TlsFileException;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.labctl.cli.host.HostSettings;
-import turtlelab.labctl.cli.host.SeatHost;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.host.HostSettings;
+import turtlelab.labctl.teach.host.SeatHost;
 
 /** The options of a machine that hosts seats, and the start of its server. */
 final class HostingOptions {
@@ -98,7 +98,7 @@ final class HostingOptions {
         var where = new InetSocketAddress(listen, number);
         buildTurtled(session);
         var host = new SeatHost(
-                options,
+                options.workspace(),
                 new HostSettings(
                         new RoomAgent(options.folder()).room().path().resolve("seats"),
                         room,

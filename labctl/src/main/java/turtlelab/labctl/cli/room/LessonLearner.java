@@ -10,10 +10,10 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.learner.RoomLearner;
 import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.command.LabWorkspace;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
@@ -21,12 +21,12 @@ import turtlelab.labctl.teach.lesson.ProgressStore;
 final class LessonLearner implements RoomLearner {
     private static final int MAX_NOTICES = 3;
 
-    private final LabOptions options;
+    private final LabWorkspace workspace;
     private final ProgressStore store;
 
-    LessonLearner(LabOptions options) {
-        this.options = options;
-        store = new ProgressStore(options.folder());
+    LessonLearner(LabWorkspace workspace) {
+        this.workspace = workspace;
+        store = new ProgressStore(workspace.folder());
     }
 
     @Override
@@ -34,7 +34,7 @@ final class LessonLearner implements RoomLearner {
         var version = LabctlVersion.get();
         // An incident that has replaced the lesson's lab ends the work on that lesson.
         var progress = store.progress();
-        if (ProgressStore.isReplacedByIncident(options.folder())) {
+        if (ProgressStore.isReplacedByIncident(workspace.folder())) {
             progress = Optional.empty();
         }
         return progress.map(it -> progress(it, version))
@@ -44,7 +44,7 @@ final class LessonLearner implements RoomLearner {
 
     /** The lab's {@code LAB_SEAT}; 0 for none. */
     int labSeat() {
-        return options.folder().seat().map(Seat::number).orElse(0);
+        return workspace.folder().seat().map(Seat::number).orElse(0);
     }
 
     private SeatDetails details(Optional<LessonProgress> progress) {
@@ -55,7 +55,7 @@ final class LessonLearner implements RoomLearner {
                         .orElse(""),
                 progress.map(it -> it.here().chosen()).orElse(0),
                 store.finished(),
-                new IncidentSource(options.folder())
+                new IncidentSource(workspace.folder())
                         .current().map(LessonLearner::result).stream().toList());
     }
 
@@ -90,8 +90,8 @@ final class LessonLearner implements RoomLearner {
 
     @Override
     public boolean reset() {
-        var home = options.folder().path().resolveSibling("");
+        var home = workspace.folder().path().resolveSibling("");
         var args = List.of("lesson", "reset", "--lab", home.toString());
-        return options.invoker().call(options.session().in(home), args) == ExitCodes.OK;
+        return workspace.interpreter().call(workspace.session().in(home), args) == ExitCodes.OK;
     }
 }

@@ -17,7 +17,7 @@ final class RoomAttendCommand extends BaseRoomCommand {
     void run() throws InterruptedException {
         var seat = agent().seat();
         var membership = seat.membership().orElseThrow(RoomHelpCommand::inNoRoom);
-        var learner = new LessonLearner(options);
+        var learner = new LessonLearner(options.workspace());
         var end = new SeatSession(seat, learner, time(), InstantSource.system()).run(membership, membership.client());
         if (end.isPresent()) {
             learner.show("You share nothing any more: " + end.get() + ".");

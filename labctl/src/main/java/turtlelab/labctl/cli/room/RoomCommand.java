@@ -71,7 +71,7 @@ public final class RoomCommand extends BaseRoomCommand {
             facts.put("name", it.name());
             facts.put("teacherMayReset", it.mayReset());
             facts.put("ends", it.ends().toString());
-            facts.put("shares", it.shared(new LessonLearner(options).progress()));
+            facts.put("shares", it.shared(new LessonLearner(options.workspace()).progress()));
         });
         silentSince.ifPresent(it -> facts.put("silentSince", it.toString()));
         new ProgressStore(options.folder()).notice().ifPresent(it -> facts.put("notice", it));

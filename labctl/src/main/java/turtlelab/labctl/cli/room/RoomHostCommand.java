@@ -46,7 +46,8 @@ final class RoomHostCommand extends BaseRoomCommand {
             throw OptionValues.invalid("--code: copy it from the room's screen");
         }
         var pack = Optional.ofNullable(agenda).map(this::loadAgenda).flatMap(AgendaPlan::pack);
-        try (var _ = CtrlCHandler.interruptsThisThread(
+        try (var _ = options.openLog("room");
+                var _ = CtrlCHandler.interruptsThisThread(
                         HostingOptions.CLOSE_TIMEOUT, () -> printErr("Taking the labs down."));
                 var _ = hosting.open(
                         options,

@@ -44,7 +44,7 @@ final class RoomJoinCommand extends BaseRoomCommand {
     @Override
     void run() throws InterruptedException {
         var room = RoomAddress.parse(address);
-        var join = new SeatMessage.Join(code, name, new LessonLearner(options).labSeat());
+        var join = new SeatMessage.Join(code, name, new LessonLearner(options.workspace()).labSeat());
         try {
             if (show) {
                 show(room, join);
@@ -84,7 +84,7 @@ final class RoomJoinCommand extends BaseRoomCommand {
         };
         var client = new SeatClient(printer, "");
         client.send(join);
-        client.send(new LessonLearner(options).progress());
+        client.send(new LessonLearner(options.workspace()).progress());
         client.send(new SeatMessage.Listen(0));
         client.send(new SeatMessage.Help(true, "only what you type after `labctl room help`"));
         client.send(new SeatMessage.Leave(""));

@@ -77,7 +77,8 @@ final class RoomServeCommand extends BaseRoomCommand {
         var roster = createRoster(plan);
         var closingNotice =
                 hostsLabs ? "Closing the room, and taking its labs down." : "Closing the room. All labs keep running.";
-        try (var _ = CtrlCHandler.interruptsThisThread(HostingOptions.CLOSE_TIMEOUT, () -> printErr(closingNotice));
+        try (var _ = options.openLog("room");
+                var _ = CtrlCHandler.interruptsThisThread(HostingOptions.CLOSE_TIMEOUT, () -> printErr(closingNotice));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
                 var _ = hostsLabs ? host(server, roster, plan) : null;

@@ -13,21 +13,22 @@ import turtlelab.drivers.cloud.CloudDriver;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
+import turtlelab.labctl.debug.ServerLog;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabLocation;
 import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.teach.command.CommandInterpreter;
+import turtlelab.labctl.teach.command.LabWorkspace;
 
 /** The options that select a command's lab. */
 public final class LabOptions {
 
-    private static final String NO_LAB = "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
     private static final String OTHER_MACHINES = "This folder also has Vagrant machines, which are left alone."
             + " labctl takes them over after `labctl down`; `vagrant destroy` removes them.";
 
@@ -51,34 +52,19 @@ public final class LabOptions {
             description = "What nodes run: turtled, etcd, or etcd@VERSION.")
     private @Nullable EngineChoice engine;
 
-    private @Nullable CliSession explicitSession;
-    private @Nullable CommandInterpreter explicitRoot;
     private boolean hasWarned;
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
 
-    /** The current lab, for a command whose arguments picocli does not parse. */
-    public static Optional<LiveLab> findIn(CliSession session) {
-        var options = new LabOptions();
-        options.explicitSession = session;
-        boolean exists =
-                options.folder().isRecorded() || options.location().machines().isPresent();
-        options.hasWarned = true;
-        return exists ? options.find() : Optional.empty();
-    }
-
-    /** The options of no command line, for the lab of another session. */
-    public LabOptions in(CliSession session) {
-        var options = new LabOptions();
-        options.explicitSession = session;
-        options.explicitRoot = invoker();
-        return options;
+    /** The selected lab, for the teaching code. */
+    public LabWorkspace workspace() {
+        return new LabWorkspace(finder(), (CommandInterpreter) root());
     }
 
     /** This run of labctl. */
     public CliSession session() {
-        return explicitSession != null ? explicitSession : ((CliSession.Source) root()).session();
+        return ((CliSession.Source) root()).session();
     }
 
     /** The engine that the command line names. */
@@ -101,11 +87,6 @@ public final class LabOptions {
         return finder().describe(Optional.empty());
     }
 
-    /** The invoker for other commands. */
-    public CommandInterpreter invoker() {
-        return explicitRoot != null ? explicitRoot : (CommandInterpreter) root();
-    }
-
     private Object root() {
         if (spec == null) {
             throw new IllegalStateException("used outside of a command line");
@@ -119,8 +100,7 @@ public final class LabOptions {
      * @throws LabException if there is none
      */
     public LiveLab existing() {
-        return find().orElseThrow(() ->
-                LabException.invalid(NO_LAB.formatted(folder().path().getParent()) + seatHint()));
+        return warnOfOtherMachines(finder().existing());
     }
 
     /** Takes over a changed {@code heap} of the lab's file, for the nodes' next start. */
@@ -137,15 +117,6 @@ public final class LabOptions {
         } catch (LabException e) {
             progress.note("heap stays %s: %s".formatted(lab.spec().heap(), e.getMessage()));
         }
-    }
-
-    /** An extra message line if other seats have labs here; otherwise empty. */
-    public String seatHint() {
-        var seats = location().seats().stream().map(Seat::toString).toList();
-        return seats.isEmpty()
-                ? ""
-                : "%nSeats with a lab here: %s. Name yours by --seat N, or export LAB_SEAT=N"
-                        .formatted(String.join(", ", seats));
     }
 
     /** Updates this lab's entry in the machine's lab registry. */
@@ -175,7 +146,7 @@ public final class LabOptions {
         return lab;
     }
 
-    private LabFinder finder() {
+    public LabFinder finder() {
         return new LabFinder(session(), location(), requestedDriver(), requestedEngine());
     }
 
@@ -221,6 +192,14 @@ public final class LabOptions {
     /** The lab's state folder, whether or not the lab exists. */
     public LabFolder folder() {
         return location().folder();
+    }
+
+    /** Opens the log of a server that runs in the lab's folder. */
+    public ServerLog openLog(String server) {
+        return ServerLog.open(
+                folder().serverLogs().resolve(server + ".log"),
+                session().streams().err(),
+                session().environment());
     }
 
     /** The lab's file, which need not exist. */

@@ -17,12 +17,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import turtlelab.common.base.DebugLog;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.ExitWatchdog;
 import turtlelab.labctl.cli.lifecycle.TemporaryLabOptions;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.debug.DebugOutput;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.scenario.FeatureRunner;
@@ -169,6 +171,10 @@ public final class TestCommand implements Callable<Integer> {
         var builder =
                 new ProcessBuilder(args).directory(options.session().folder().toFile());
         builder.environment().putAll(options.session().environment());
+        DebugLog.traceCommand(args);
+        if (DebugLog.isOn()) {
+            builder.environment().put(DebugOutput.VARIABLE, "1");
+        }
         var child = builder.inheritIO().start();
         try (var _ = ExitWatchdog.start(ShellCommand.of("sh", "-c", "kill " + child.pid()));
                 var _ = CtrlCHandler.interruptsThisThread(child::destroy)) {

@@ -13,6 +13,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.teach.lesson.ProgressStore;
+import turtlelab.labctl.teach.view.ViewSession;
 
 /** The writer of {@code labctl view --export}. */
 record ReplayExporter(LabOptions options) {
@@ -41,7 +42,7 @@ record ReplayExporter(LabOptions options) {
     }
 
     private void record(Optional<Duration> length) throws InterruptedException {
-        try (var view = new ViewSession(options, length)) {
+        try (var view = new ViewSession(options.workspace(), length)) {
             view.begin();
             for (long last = 0; !view.isOver(); ) {
                 last = view.journal().poll(last).last(); // logs are followed only for a reader

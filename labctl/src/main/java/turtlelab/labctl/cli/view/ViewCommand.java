@@ -15,11 +15,12 @@ import picocli.CommandLine.Option;
 import turtlelab.classroom.page.ViewBackend;
 import turtlelab.classroom.page.ViewServer;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.console.CommandBox;
-import turtlelab.labctl.cli.console.CommandGate;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.console.CommandBox;
+import turtlelab.labctl.teach.console.CommandGate;
+import turtlelab.labctl.teach.view.ViewSession;
 
 /** {@code labctl view}. */
 @Command(
@@ -87,7 +88,8 @@ public final class ViewCommand implements Callable<Integer> {
             new ReplayExporter(options).export(export, limit);
             return ExitCodes.OK;
         }
-        try (var view = new ViewSession(options, limit)) {
+        try (var _ = options.openLog("view");
+                var view = new ViewSession(options.workspace(), limit)) {
             if (terminal || json) {
                 view.begin();
                 new TerminalView(options.session(), json).show(view);
@@ -104,7 +106,7 @@ public final class ViewCommand implements Callable<Integer> {
     private void serve(ViewSession view) throws InterruptedException {
         var session = options.session();
         var host = host();
-        try (var box = new CommandBox(options, CommandGate.OPEN, CommandBox.createLog());
+        try (var box = new CommandBox(options.workspace(), CommandGate.OPEN, CommandBox.createLog());
                 var server = listen(host, view.toBackend(box));
                 var browser = new BrowserOpener(session)) {
             session.streams().out().println(server.address());

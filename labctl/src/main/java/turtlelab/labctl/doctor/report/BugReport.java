@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import turtlelab.labctl.debug.SecretRedactor;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -44,7 +45,7 @@ public record BugReport(Path labFile, LabFolder state, Map<String, String> envir
         var host = new HostSections(environment);
         var files = new FileSections(labFile, state);
         var sections = new ArrayList<>(List.of(host.system(labctlVersion)));
-        var logs = new ArrayList<>(List.of(files.startLogs(), files.faultDaemon()));
+        var logs = new ArrayList<>(List.of(files.startLogs(), files.faultDaemon(), files.serverLogs()));
         try {
             var opened = new LabSections(lab.get(), environment);
             sections.addAll(List.of(opened.summary(), opened.findings()));

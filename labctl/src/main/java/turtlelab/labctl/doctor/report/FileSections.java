@@ -50,6 +50,11 @@ record FileSections(Path labFile, LabFolder state) {
         });
     }
 
+    ReportSection serverLogs() {
+        return new ReportSection(
+                "Room and view", section -> list(state.serverLogs()).reversed().forEach(section::addLogFile));
+    }
+
     /** The output of starts on machines, which is here even while they are down. */
     ReportSection startLogs() {
         return new ReportSection(

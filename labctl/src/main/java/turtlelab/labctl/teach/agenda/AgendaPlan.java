@@ -24,6 +24,7 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.teach.command.LessonCommands;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
@@ -128,6 +129,9 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
                     false);
         }
         var found = source.find(item.name()).orElseThrow(() -> unknown(item));
+        if (isOwn) {
+            LessonCommands.validate(found);
+        }
         var lesson = isIncident ? found.parseIncident().lesson() : found.parse();
         return new Entry(time, item.minutes().orElse(lesson.minutes()), item, List.of(found), source, isOwn);
     }

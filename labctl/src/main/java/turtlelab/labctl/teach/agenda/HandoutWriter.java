@@ -12,7 +12,6 @@ import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.MarkdownHtml;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
-import turtlelab.classroom.lesson.format.LessonCommandPolicy;
 
 /**
  * A writer of an agenda as one printable HTML page.
@@ -124,7 +123,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
                 (run.input().isEmpty()
                                 ? ""
                                 : "printf '%s' | ".formatted(run.input().replace("\n", "\\n")))
-                        + (LessonCommandPolicy.CLIENTS.contains(run.command()) ? "" : "labctl ")
+                        + (LessonLine.Run.CLIENTS.contains(run.command()) ? "" : "labctl ")
                         + String.join(" ", run.args());
             case LessonLine.Timed(var run) -> "time " + describe(run);
             case LessonLine.Background(var run) -> describe(run) + " &";

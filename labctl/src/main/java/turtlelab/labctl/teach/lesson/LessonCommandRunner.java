@@ -11,15 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.classroom.lesson.IncidentDefinition;
-import turtlelab.classroom.lesson.format.LessonCommandPolicy;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.teach.command.AllowList;
+import turtlelab.labctl.teach.command.CommandProfile;
+import turtlelab.labctl.teach.command.CommandSyntaxException;
+import turtlelab.labctl.teach.command.CommandTrait;
 
 /** A runner of a lesson's expanded commands, which confines them to the lesson's lab. */
 record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressStore store) {
@@ -27,10 +30,15 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     private static final int MAX_NODES = 9;
 
     LessonHost.CommandResult run(List<String> args, String input) throws IOException {
-        check(args);
-        var program = program(args);
+        AllowList.Allowed allowed;
+        try {
+            allowed = check(args, input);
+        } catch (CommandSyntaxException e) {
+            return new LessonHost.CommandResult(ExitCodes.USAGE, "Error: " + e.getMessage());
+        }
+        var program = programFor(allowed);
         if (program.isEmpty()) {
-            return host.run(ofLabctl(args), input);
+            return host.run(ofLabctl(allowed.args()), input);
         }
         var output = new LocalShell(TIMEOUT)
                 .run(reading(input, external(program.get(), args)).in(scratch()));
@@ -48,8 +56,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
 
     /** Starts a client in the background, and returns its number. */
     int start(List<String> args, String input) throws IOException {
-        check(args);
-        var command = program(args)
+        var command = programFor(check(args, input))
                 .map(it -> ShellCommand.of(external(it, args)))
                 .orElseGet(() -> {
                     var labctl = new LessonServices(host.folder()).command(ofLabctl(args));
@@ -64,14 +71,26 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         return lab().clientConfig().http().send(SimpleHttp.Request.get(url)).body();
     }
 
-    private void check(List<String> args) {
-        var _ = new LessonCommandPolicy(scope()).check(args);
-        if (args.getFirst().matches("ctl|etcdctl|kubectl|auto")) {
-            var _ = lab(); // without one, they would fall back to a default address
+    /** A real etcdctl reads every line as v3. */
+    private AllowList.Allowed check(List<String> args, String input) {
+        boolean isReal = args.getFirst().equals("etcdctl") && program(args).isPresent();
+        var allowed = new AllowList(CommandProfile.LESSON, scope())
+                .check(args, input, isReal ? Map.of("ETCDCTL_API", "3") : Map.of());
+        var command = allowed.command();
+        if (command.needsLab()) {
+            var _ = lab();
         }
-        if (programs.target().onMachines() && args.getFirst().matches("down|dns-cluster|incident")) {
+        if (programs.target().onMachines()
+                && (command.has(CommandTrait.DESTROYS_MACHINES)
+                        || args.getFirst().equals("incident"))) {
             throw new RefusedLineException("a lesson may not destroy machines: start it without --driver");
         }
+        return allowed;
+    }
+
+    /** The other words of a request for help are unchecked, so only the client that has parsed them may get them. */
+    private Optional<Path> programFor(AllowList.Allowed allowed) {
+        return allowed.command().isClientHelp() ? Optional.empty() : program(allowed.args());
     }
 
     /** The ports of the lab's present and future nodes, and those of the lesson's services. */
@@ -118,11 +137,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         if (isHiddenSetup() && String.join(" ", args).startsWith("fault add ")) {
             all.add(2, "--hidden");
         }
-        if (args.getFirst().equals("check")
-                && !has(args, "--history")
-                && !has(args, scratch().toString())) {
-            all.add("--history=" + scratch().resolve("check-" + FaultStore.now() + ".jsonl"));
-        }
+
         return all;
     }
 

@@ -184,10 +184,15 @@ public final class LessonController {
                 down();
             }
         }
-        new LessonServices(host.folder()).stop();
+        stopServices();
         new CommandLog(host.folder(), CommandCapture.READER).disable();
         store.clear();
         FileTree.remove(store.recording());
+    }
+
+    /** Ends the name server, the discovery service and the background clients of the lesson. */
+    public void stopServices() throws InterruptedException {
+        new LessonServices(host.folder()).stop();
     }
 
     /** Throws if the lesson cannot run, or data might be lost without consent. Changes nothing. */
@@ -217,7 +222,7 @@ public final class LessonController {
         } else {
             down();
         }
-        new LessonServices(host.folder()).stop();
+        stopServices();
     }
 
     private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {

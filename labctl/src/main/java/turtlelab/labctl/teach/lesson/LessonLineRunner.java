@@ -14,7 +14,6 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.StepHistory;
-import turtlelab.classroom.lesson.format.LessonCommandPolicy;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
@@ -158,7 +157,7 @@ record LessonLineRunner(
     }
 
     private static String typed(LessonLine.Run run) {
-        var command = (LessonCommandPolicy.CLIENTS.contains(run.command()) ? "" : "labctl ")
+        var command = (LessonLine.Run.CLIENTS.contains(run.command()) ? "" : "labctl ")
                 + ShellCommand.of(run.args()).commandLine();
         if (run.input().length() > MAX_SHOWN_INPUT) {
             return "%s  # reads %d bytes".formatted(command, run.input().length());

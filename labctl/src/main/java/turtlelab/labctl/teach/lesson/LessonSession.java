@@ -11,7 +11,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.StepHistory;
-import turtlelab.classroom.lesson.format.LessonLineParser;
+import turtlelab.labctl.teach.command.LessonCommands;
 
 /**
  * The state of the current lesson after one check of its lab.
@@ -49,12 +49,12 @@ public record LessonSession(
 
     /** The command of this number, from 1. */
     LessonLine command(int number) {
-        return LessonLineParser.ofText(runnable().toList().get(number - 1)).orElseThrow();
+        return LessonCommands.ofText(runnable().toList().get(number - 1)).orElseThrow();
     }
 
     private Stream<String> runnable() {
         return LessonMarkdown.commands(isRecorded ? "" : step().text()).stream()
-                .filter(it -> LessonLineParser.ofText(it).isPresent());
+                .filter(it -> LessonCommands.ofText(it).isPresent());
     }
 
     /** The step's graded question. */

@@ -17,9 +17,9 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
-import turtlelab.classroom.lesson.format.LessonLineParser;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.labcontrol.SafetyRule;
+import turtlelab.labctl.teach.command.LessonCommands;
 
 class BuiltInLessonsTest {
     @Test
@@ -41,7 +41,7 @@ class BuiltInLessonsTest {
             assertThat(lesson.track()).as(lesson.name()).isNotEmpty();
             assertThat(lesson.steps().stream().flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
                     .as("commands that the page can run")
-                    .allMatch(it -> LessonLineParser.ofText(it).isPresent());
+                    .allMatch(it -> LessonCommands.ofText(it).isPresent());
             assertThat(Stream.of(CheckKeyword.RAN, CheckKeyword.READ, CheckKeyword.WRITE)
                             .flatMap(it -> lesson.values(it).stream()))
                     .as("typed commands that %s grades", lesson.name())

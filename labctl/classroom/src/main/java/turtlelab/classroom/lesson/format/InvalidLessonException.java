@@ -16,7 +16,7 @@ public final class InvalidLessonException extends RuntimeException {
     }
 
     /** Formats an error about an unknown word, with the nearest known one. */
-    static String unknown(String kind, String word, Collection<String> known) {
+    public static String unknown(String kind, String word, Collection<String> known) {
         return "'%s' is not a known %s: %s"
                 .formatted(
                         word,

@@ -27,16 +27,16 @@ public final class LessonLineParser {
     private LessonLineParser() {}
 
     /** Parses a command in a step's text; empty if a lesson may not run it. */
-    public static Optional<LessonLine> ofText(String text) {
+    public static Optional<LessonLine> ofText(String text, CommandCheck commands) {
         try {
-            return Optional.of(parse(text, false, ""));
+            return Optional.of(parse(text, false, "", commands));
         } catch (RefusedLineException _) {
             return Optional.empty();
         }
     }
 
     /**
-     * Parses a line of the command box, which its own policy has to check. A program's folder is
+     * Parses a line of the command box, which the allow list has to check. A program's folder is
      * ignored.
      *
      * @throws RefusedLineException if it would need a shell
@@ -64,7 +64,7 @@ public final class LessonLineParser {
         if (!yaml.text().matches("labctl +(dns|discovery) +serve.*")) {
             throw yaml.error("only `labctl dns serve` and `labctl discovery serve` can serve");
         }
-        yaml.validate(() -> neverExits(args(yaml.text())));
+        yaml.validate(() -> yaml.commands().check(args(yaml.text())));
         return new LessonLine.Run(args(yaml.text()), false, "");
     }
 
@@ -114,7 +114,11 @@ public final class LessonLineParser {
 
     private static LessonLine command(LessonYaml yaml, String kind, String input) {
         try {
-            var line = parse(yaml.text() + (kind.equals("background") ? " &" : ""), kind.equals("fails"), input);
+            var line = parse(
+                    yaml.text() + (kind.equals("background") ? " &" : ""),
+                    kind.equals("fails"),
+                    input,
+                    yaml.commands());
             if (line instanceof LessonLine.Background && yaml.isInIncident()) {
                 throw yaml.error("an incident has no background client but its shop: remove it");
             }
@@ -124,7 +128,7 @@ public final class LessonLineParser {
         }
     }
 
-    private static LessonLine parse(String text, boolean fails, String input) {
+    private static LessonLine parse(String text, boolean fails, String input, CommandCheck commands) {
         var curl = CURL.matcher(text);
         if (curl.matches() && !fails) {
             LessonScope.UNEXPANDED.checkAddresses(curl.group(1));
@@ -132,12 +136,12 @@ public final class LessonLineParser {
         }
         var piped = PIPED.matcher(text);
         if (piped.matches() && input.isEmpty()) {
-            return parse(piped.group(2), fails, piped.group(1).replace("\\n", "\n"));
+            return parse(piped.group(2), fails, piped.group(1).replace("\\n", "\n"), commands);
         }
         var run = new LessonLine.Run(args(text.replaceAll("^time | &$", "")), fails, input);
         boolean isClient = run.command().matches("ctl|etcdctl");
         boolean inBackground = text.endsWith(" &");
-        if (neverExits(run.args()) && !inBackground) {
+        if (commands.check(run.args()) && !inBackground) {
             throw new RefusedLineException(
                     "this command never exits: put it under " + (isClient ? "'background'" : "'serve' in 'start'"));
         }
@@ -147,10 +151,6 @@ public final class LessonLineParser {
         return inBackground
                 ? new LessonLine.Background(run)
                 : text.startsWith("time ") ? new LessonLine.Timed(run) : run;
-    }
-
-    private static boolean neverExits(List<String> args) {
-        return new LessonCommandPolicy(LessonScope.UNEXPANDED).check(args);
     }
 
     private static List<String> args(String text) {
@@ -165,7 +165,7 @@ public final class LessonLineParser {
                 .results()
                 .map(it -> unquote(it.group()))
                 .toList();
-        if (args.size() > 1 && LessonCommandPolicy.CLIENTS.contains(args.getFirst())) {
+        if (args.size() > 1 && LessonLine.Run.CLIENTS.contains(args.getFirst())) {
             return args;
         }
         if (args.size() < 2 || !args.getFirst().equals("labctl")) {

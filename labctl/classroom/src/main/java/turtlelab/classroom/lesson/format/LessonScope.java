@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record LessonScope(Predicate<String> isAddress, String scratch, String certs, String newerEtcd) {
     /** The scope before a lab exists. */
-    static final LessonScope UNEXPANDED = new LessonScope(
+    public static final LessonScope UNEXPANDED = new LessonScope(
             it -> it.matches("(\\{[a-z0-9.-]+}|localhost|127(\\.\\d+){3})(:\\d+)?"),
             "{scratch}",
             "{certs}",

@@ -17,13 +17,18 @@ import turtlelab.common.yaml.YamlTreeReader;
  *
  * @param captures the placeholders that this lesson defines
  */
-record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<String> captures) {
+record LessonYaml(
+        String file, YamlTree tree, String path, JsonNode node, List<String> captures, CommandCheck commands) {
 
     static LessonYaml root(String file, String text) {
+        return root(file, text, CommandCheck.NONE);
+    }
+
+    static LessonYaml root(String file, String text, CommandCheck commands) {
         try {
             var tree = YamlTreeReader.read(new DecodedText(text, true), YamlTreeReader.Aliases.REFUSED);
-            var root = new LessonYaml(file, tree, "", tree.root(), List.of());
-            return new LessonYaml(file, tree, "", tree.root(), root.get("learn").keys());
+            var root = new LessonYaml(file, tree, "", tree.root(), List.of(), commands);
+            return new LessonYaml(file, tree, "", tree.root(), root.get("learn").keys(), commands);
         } catch (YamlLineException e) {
             throw new InvalidLessonException(file, e.line(), String.valueOf(e.getMessage()));
         }
@@ -35,7 +40,7 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
 
     LessonYaml get(String key) {
         var inner = path.isEmpty() ? key : path + "." + key;
-        return new LessonYaml(file, tree, inner, node.path(key), captures);
+        return new LessonYaml(file, tree, inner, node.path(key), captures, commands);
     }
 
     boolean isPresent() {
@@ -81,7 +86,7 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
             throw error("%s is a list: begin each item with '- '".formatted(name()));
         }
         return IntStream.range(0, node.size())
-                .mapToObj(i -> new LessonYaml(file, tree, path + "[" + i + "]", node.get(i), captures))
+                .mapToObj(i -> new LessonYaml(file, tree, path + "[" + i + "]", node.get(i), captures, commands))
                 .toList();
     }
 

@@ -58,7 +58,11 @@ public record RawLesson(String folder, String location, Map<String, String> file
      * @throws InvalidLessonException at the first error
      */
     public Lesson parse() {
-        var root = root();
+        return parse(CommandCheck.NONE);
+    }
+
+    private Lesson parse(CommandCheck commands) {
+        var root = root(commands);
         root.allow(LESSON_KEYS);
         var steps = root.get("steps").nonEmptyItems();
         var names = names(steps);
@@ -102,13 +106,26 @@ public record RawLesson(String folder, String location, Map<String, String> file
      * @throws InvalidLessonException at the first error
      */
     public IncidentDefinition parseIncident(IncidentRoles roles) {
+        return parseIncident(roles, CommandCheck.NONE);
+    }
+
+    private IncidentDefinition parseIncident(IncidentRoles roles, CommandCheck commands) {
         var assigned = with(roles);
-        var root = assigned.root();
+        var root = assigned.root(commands);
         return IncidentParser.read(name(), root, assigned.readTexts(IncidentParser.HEADINGS, root), roles);
     }
 
-    private LessonYaml root() {
-        return LessonYaml.root(location + "/" + RULES, file(RULES));
+    /**
+     * Parses the lesson or incident, and also checks its commands.
+     *
+     * @throws InvalidLessonException at the first error
+     */
+    public void validate(CommandCheck commands) {
+        var _ = isIncident() ? parseIncident(IncidentRoles.DEFAULT, commands).lesson() : parse(commands);
+    }
+
+    private LessonYaml root(CommandCheck commands) {
+        return LessonYaml.root(location + "/" + RULES, file(RULES), commands);
     }
 
     private LessonText readTexts(List<String> headings, LessonYaml root) {

@@ -1,7 +1,7 @@
 package turtlelab.classroom.lesson.format;
 
 /** Thrown for a command that a lesson may not run; the message names the fix. */
-public final class RefusedLineException extends RuntimeException {
+public class RefusedLineException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public RefusedLineException(String message) {

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.DebugLog;
 import turtlelab.drivers.exec.LabException;
 
 /** A group of polling threads that are stopped together. */
@@ -53,7 +54,11 @@ final class PollerGroup implements AutoCloseable {
     private static Duration once(Poller poller) throws InterruptedException {
         try {
             return poller.poll();
-        } catch (LabException | UncheckedIOException _) { // the lab changed concurrently
+        } catch (LabException | UncheckedIOException e) {
+            DebugLog.trace("a poll failed, perhaps because the lab changed", e);
+            return RETRY_DELAY;
+        } catch (RuntimeException e) {
+            DebugLog.recordFailure("a poll of the view failed", e);
             return RETRY_DELAY;
         }
     }

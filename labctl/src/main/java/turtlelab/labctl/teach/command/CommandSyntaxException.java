@@ -1,0 +1,12 @@
+package turtlelab.labctl.teach.command;
+
+import turtlelab.classroom.lesson.format.RefusedLineException;
+
+/** Thrown for a command line that its program would reject. Such a line cannot be checked, so it never runs. */
+public final class CommandSyntaxException extends RefusedLineException {
+    private static final long serialVersionUID = 1;
+
+    public CommandSyntaxException(Exception parserError) {
+        super(String.valueOf(parserError.getMessage()));
+    }
+}

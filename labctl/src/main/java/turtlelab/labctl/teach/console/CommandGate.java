@@ -1,0 +1,17 @@
+package turtlelab.labctl.teach.console;
+
+import java.util.function.IntSupplier;
+import turtlelab.labctl.teach.command.ParsedCommand;
+
+/** What stands between an allowed command and its run, such as the limits of a hosted seat. */
+public interface CommandGate {
+    /** No limits. */
+    CommandGate OPEN = (_, _, command) -> command.getAsInt();
+
+    /**
+     * Runs the command, and returns its exit code.
+     *
+     * @param startsNodes whether it keeps the machine busy for a while
+     */
+    int pass(ParsedCommand parsed, boolean startsNodes, IntSupplier command) throws InterruptedException;
+}

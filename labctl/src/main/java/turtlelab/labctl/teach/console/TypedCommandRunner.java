@@ -1,0 +1,188 @@
+package turtlelab.labctl.teach.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.format.LessonLineParser;
+import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.ShutdownHook;
+import turtlelab.common.base.StdStreams;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ErrorPrinter;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.teach.command.AllowList;
+import turtlelab.labctl.teach.command.CommandProfile;
+import turtlelab.labctl.teach.command.CommandTrait;
+import turtlelab.labctl.teach.command.LabWorkspace;
+import turtlelab.labctl.teach.command.ParsedCommand;
+import turtlelab.labctl.teach.lesson.ExerciseTools;
+import turtlelab.labctl.teach.lesson.WorkspaceLessonHost;
+import turtlelab.labctl.tools.ToolInstaller;
+
+/** A runner of one line of the command box. It runs in this process, and no shell reads it. */
+public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
+    private static final Pattern API = Pattern.compile("ETCDCTL_API=([23]) +(.*)");
+    private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers");
+
+    /** Runs a typed line, and returns its exit code. A refusal is printed. */
+    int run(String line, PrintStream out) throws InterruptedException {
+        var api = API.matcher(line);
+        var variables = api.matches() ? Map.of("ETCDCTL_API", api.group(1)) : Map.<String, String>of();
+        return guard(out, () -> switch (LessonLineParser.ofTyped(api.matches() ? api.group(2) : line)) {
+            case LessonLine.HttpGet(var url, var filter) -> {
+                var tools = tools();
+                new AllowList(CommandProfile.SEAT, tools.scope()).checkUrl(url);
+                tools.get(url.contains("://") ? url : "http://" + url)
+                        .lines()
+                        .filter(it -> it.contains(filter))
+                        .forEach(out::println);
+                yield ExitCodes.OK;
+            }
+            case LessonLine.Timed(var run) -> {
+                var time = workspace.session().context().time();
+                long began = time.nanos();
+                int exit = execute(run, variables, out);
+                out.println("real " + time.since(began).toMillis() + " ms");
+                yield exit;
+            }
+            case LessonLine.Run run -> execute(run, variables, out);
+            default -> throw new IllegalStateException("a typed line is a command");
+        });
+    }
+
+    /** Runs the labctl command of a page's button under the same policy. */
+    public int runAction(List<String> args, PrintStream out) throws InterruptedException {
+        return guard(out, () -> execute(new LessonLine.Run(args, false, ""), Map.of(), out));
+    }
+
+    private interface Work {
+        int run() throws IOException, InterruptedException;
+    }
+
+    private static int guard(PrintStream out, Work work) throws InterruptedException {
+        try {
+            return work.run();
+        } catch (RefusedLineException | InvalidLessonException e) {
+            out.println("Refused: " + e.getMessage());
+            return ExitCodes.USAGE;
+        } catch (LabException | UncheckedIOException e) {
+            ErrorPrinter.lines(e).forEach(out::println);
+            return ExitCodes.of(e);
+        } catch (IOException e) {
+            out.println(IoErrors.describe(e));
+            return ExitCodes.UNAVAILABLE;
+        }
+    }
+
+    private ExerciseTools tools() {
+        return new ExerciseTools(new WorkspaceLessonHost(workspace));
+    }
+
+    private int execute(LessonLine.Run run, Map<String, String> variables, PrintStream out)
+            throws IOException, InterruptedException {
+        var tools = tools();
+
+        var scope = tools.scope();
+        var allowed = new AllowList(CommandProfile.SEAT, scope).check(run.args(), run.input(), variables);
+        var command = allowed.command();
+        var args = allowed.args();
+        var lab = workspace.find();
+        checkLab(command, lab);
+        if (run.command().equals("kubectl")) {
+            return runReal(command, args, run.input(), out);
+        }
+        if (args.stream().anyMatch(it -> it.contains(scope.scratch()))) {
+            tools.createScratch();
+        }
+        if (command.name().matches("v3 snapshot (status|restore)") && tools.hasRealEtcdutl()) {
+            return runReal(command, toEtcdutl(command), "", out);
+        }
+        boolean needsEndpoints = run.command().equals("etcdctl")
+                && Collections.disjoint(command.flags().keySet(), ENDPOINT_FLAGS);
+        var session = session(run.input(), variables, out, needsEndpoints ? lab : Optional.empty());
+        boolean startsNodes = command.has(CommandTrait.STARTS_NODES)
+                || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
+        return gate.pass(command, startsNodes, () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));
+    }
+
+    private int call(AllowList.Allowed allowed, CliSession session) {
+        checkLab(allowed.command(), workspace.find()); // it may have changed in the queue
+        var args = allowed.args();
+        return args.getFirst().equals("etcdctl")
+                ? workspace.interpreter().callEtcdctl(session, args.subList(1, args.size()))
+                : workspace.interpreter().call(session, args);
+    }
+
+    /** Without a lab, a client would fall back to an address of this machine. */
+    private static void checkLab(ParsedCommand command, Optional<LiveLab> lab) {
+        if (lab.isEmpty() && command.needsLab()) {
+            throw new RefusedLineException("there is no lab: start a lesson, or run `labctl up`");
+        }
+        if (lab.isPresent()
+                && command.name().equals("labctl add")
+                && lab.get().spec().nodes().size() >= AllowList.MAX_NODES) {
+            throw new RefusedLineException("a lab has at most " + AllowList.MAX_NODES + " nodes here");
+        }
+        if (lab.isPresent()
+                && lab.get().driver() instanceof MachineDriver
+                && (command.has(CommandTrait.DESTROYS_MACHINES)
+                        || command.flags().containsKey("replace"))) {
+            throw new RefusedLineException("that could destroy machines: run it in a terminal");
+        }
+    }
+
+    /** Rebuilt from what was checked, since another parser reads it. */
+    private static List<String> toEtcdutl(ParsedCommand command) {
+        var args =
+                new ArrayList<>(List.of(command.name().replace("v3", "etcdutl").split(" ", -1)));
+        args.addAll(command.operands());
+        command.flags().forEach((name, values) -> args.add("--" + name + "=" + values.getLast()));
+        return args;
+    }
+
+    /** The variables of the user who runs the server may name another cluster. */
+    private CliSession session(
+            String input, Map<String, String> variables, PrintStream out, Optional<LiveLab> endpointsOf) {
+        var environment = new HashMap<>(workspace.session().environment());
+        environment.keySet().removeIf(it -> it.matches("ETCD(CTL)?_.*") && !it.endsWith("_TIMEOUT"));
+        environment.putAll(variables);
+        environment.put(ToolInstaller.CONSENT, "no");
+        endpointsOf.ifPresent(it -> environment.put("ETCDCTL_ENDPOINTS", it.endpoints()));
+        return workspace
+                .session()
+                .with(new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out), Terminal.none())
+                .with(environment)
+                .in(workspace.folder().path().resolveSibling(""));
+    }
+
+    private int runReal(ParsedCommand command, List<String> args, String input, PrintStream out)
+            throws InterruptedException {
+        return gate.pass(command, false, () -> {
+            try {
+                var result = tools().runReal(args, input);
+                result.output().lines().forEach(out::println);
+                return result.exit();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}
