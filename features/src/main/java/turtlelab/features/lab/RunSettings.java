@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.provider.CliSession;
 
 /**
  * The settings of all scenarios in this JVM. They are global because Cucumber creates the steps.
  *
- * @param lab the driver, engine and settings of every lab
+ * @param spec the driver, engine and settings of every lab
  * @param sites provides a site for a number of nodes, or skips the scenario
  * @param evidence the folder for logs and histories
  * @param session the user's working directory and environment, for commands
@@ -20,13 +20,18 @@ import turtlelab.labctl.provider.CliSession;
  * @param tested collects the descriptions of the labs that were used
  */
 public record RunSettings(
-        Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict, Set<String> tested) {
+        LabSpec spec,
+        IntFunction<LabSite> sites,
+        Path evidence,
+        CliSession session,
+        boolean strict,
+        Set<String> tested) {
 
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
 
     /** The settings of a run that has used no lab yet. */
-    public RunSettings(Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
-        this(lab, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
+    public RunSettings(LabSpec spec, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
+        this(spec, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
     }
 
     public static RunSettings current() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
@@ -18,7 +19,6 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.drivers.local.ExitWatchdog;
 import turtlelab.features.base.Waits;
-import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.Signal;
@@ -46,6 +46,7 @@ public final class ProcessGroup implements AutoCloseable {
     public static ProcessGroup start(ShellCommand command) {
         var args = new ArrayList<>(DetachedProcess.detachPrefix());
         args.addAll(command.args());
+        DebugLog.traceCommand(args);
         var builder = new ProcessBuilder(args).redirectErrorStream(true);
         builder.redirectInput(new File("/dev/null"));
         Optional.ofNullable(command.folder()).ifPresent(it -> builder.directory(it.toFile()));
@@ -60,7 +61,7 @@ public final class ProcessGroup implements AutoCloseable {
 
     /** Starts a labctl command, which ignores the user's seat and etcdctl settings. */
     public static ProcessGroup labctl(List<String> args, Map<String, String> variables) {
-        var command = ChildJvm.command(Labctl.class.getName(), args);
+        var command = ChildJvm.labctl(args);
         var environment = withoutClusterVariables(command.environment());
         environment.putAll(variables);
         return start(command.with(environment));

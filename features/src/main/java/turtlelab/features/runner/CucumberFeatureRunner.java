@@ -17,12 +17,12 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.RunningSite;
 import turtlelab.features.lab.TemporarySite;
 import turtlelab.features.steps.ScenarioHooks;
-import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.cli.test.FeatureRunner;
-import turtlelab.labctl.cli.test.TestPlan;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.scenario.FeatureRunner;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** A runner that checks features with a dry run, runs them, and writes the reports. */
 public final class CucumberFeatureRunner implements FeatureRunner {
@@ -54,7 +54,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
             }
             prepareProgram(plan, session);
             report.prepare();
-            var settings = new RunSettings(plan.lab(), sites(plan), report.evidence(), session, plan.strict());
+            var settings = new RunSettings(plan.spec(), sites(plan), report.evidence(), session, plan.strict());
             settings.install();
             var progress = new ProgressPrinter(streams.err(), locations, scenarios);
             var stdout = System.out;
@@ -90,14 +90,14 @@ public final class CucumberFeatureRunner implements FeatureRunner {
     private static void prepareProgram(TestPlan plan, CliSession session) throws InterruptedException {
         if (plan.runningLab().isEmpty()) {
             var unused = new LabFolder(session.folder().resolve(LabFolder.NAME));
-            LiveLab.on(plan.lab(), unused).prepare(session.streams().err()::println);
+            LiveLab.on(plan.spec(), unused).prepare(session.streams().err()::println);
         }
     }
 
     private static IntFunction<LabSite> sites(TestPlan plan) {
         return plan.runningLab().isPresent()
                 ? new RunningSite(plan.runningLab().get())::withNodes
-                : count -> new TemporarySite(plan.lab().withNodes(count), plan.relay());
+                : count -> new TemporarySite(plan.spec().withNodes(count), plan.relay());
     }
 
     /** Returns false after Ctrl-C. */

@@ -22,14 +22,14 @@ import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.v3.V3Subcommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.membership.QuorumAddGuard;
-import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.provider.LabFinder;
+import turtlelab.labctl.provider.LabProvider;
 
 /**
  * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on
@@ -85,7 +85,7 @@ final class CtlCommand {
         if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints(args, env)) {
             return env;
         }
-        LabOptions.findIn(session)
+        LabFinder.findIn(session)
                 .map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
                 .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
                 .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
@@ -95,7 +95,7 @@ final class CtlCommand {
     /** A snapshot is of one node, and the leader has applied most. */
     private static String snapshotSource(LiveLab lab) {
         try {
-            var status = new ClusterProbe(lab).probeRoles();
+            var status = LabProvider.of(lab).probeRoles();
             var responding = status.reports().stream()
                     .filter(it -> it.status().isPresent())
                     .findFirst();
@@ -112,16 +112,16 @@ final class CtlCommand {
     /** Adds the quorum guard and, if the target is a TLS lab, root's client certificate. */
     static CtlContext inLab(CtlContext ctlContext, CliSession session, List<String> args) {
         Supplier<Optional<LiveLab>> target =
-                () -> LabOptions.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
+                () -> LabFinder.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
         boolean hasCertificates = Files.exists(folder(session).certificates());
         var files = (hasCertificates ? target.get() : Optional.<LiveLab>empty())
-                .filter(it -> it.lab().tls())
+                .filter(it -> it.spec().tls())
                 .map(it -> it.authority().files(CertSubject.ROOT));
         var clockSpeed = new FaultDaemonProcess(folder(session)).pace();
         var slowedLab = clockSpeed == ClockSpeed.FULL ? Optional.<LiveLab>empty() : target.get();
         var adjusted = slowedLab.map(it -> slowed(ctlContext, clockSpeed, it)).orElse(ctlContext);
         if (session.environment().containsKey("LAB_ACCELERATION")
-                && target.get().map(LiveLab::lab).filter(session::emulates).isPresent()) {
+                && target.get().map(LiveLab::spec).filter(session::emulates).isPresent()) {
             adjusted = adjusted.withTimeout(EMULATED_TIMEOUT);
         }
         return adjusted.with(files.orElse(TlsFiles.NONE))
@@ -141,7 +141,7 @@ final class CtlCommand {
         if (clockSpeed != ClockSpeed.HAND) {
             return ctlContext.withTimeout(clockSpeed.toHostTime(TIMEOUT));
         }
-        if (!lab.lab().tls()) { // with TLS no message is held
+        if (!lab.spec().tls()) { // with TLS no message is held
             ctlContext.streams().err().println(PAUSED_NOTICE);
         }
         return ctlContext.withTimeout(MANUAL_TIMEOUT);

@@ -6,8 +6,9 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Seat;
 
 /**
  * A finder of the lab in one location. An existing lab keeps the configuration that it was created
@@ -17,13 +18,43 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     private static final String ELECTION_TIMEOUT = "election-timeout";
 
+    private static final String NO_LAB = "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
+
+    /** A finder of the session's default lab. */
+    public static LabFinder in(CliSession session) {
+        return new LabFinder(session, LabLocation.of(null, session), Optional.empty(), Optional.empty());
+    }
+
+    /** The session's existing lab. Unlike {@link #find}, it reads no lab file where nothing was created. */
+    public static Optional<LiveLab> findIn(CliSession session) {
+        var finder = in(session);
+        boolean exists = finder.location.folder().isRecorded()
+                || finder.location.machines().isPresent();
+        return exists ? finder.find() : Optional.empty();
+    }
+
+    /** The existing lab; throws a {@link LabException} if there is none. */
+    public LiveLab existing() {
+        return find().orElseThrow(() ->
+                LabException.invalid(NO_LAB.formatted(location.folder().path().getParent()) + seatHint()));
+    }
+
+    /** An extra message line if other seats have labs here; otherwise empty. */
+    public String seatHint() {
+        var seats = location.seats().stream().map(Seat::toString).toList();
+        return seats.isEmpty()
+                ? ""
+                : "%nSeats with a lab here: %s. Name yours by --seat N, or export LAB_SEAT=N"
+                        .formatted(String.join(", ", seats));
+    }
+
     /** The existing lab, if any. */
     public Optional<LiveLab> find() {
         return location.folder().recorded().map(this::checked).or(this::adopt).map(this::live);
     }
 
     /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
-    private Optional<Lab> adopt() {
+    private Optional<LabSpec> adopt() {
         if ((!location.hasFile() && location.machines().isEmpty())
                 || session.seat().isPresent()) {
             return Optional.empty();
@@ -47,7 +78,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** Whether this folder has Vagrant machines that are not this lab's. */
-    public boolean hasOtherMachines(Lab lab) {
+    public boolean hasOtherMachines(LabSpec lab) {
         return !lab.driver().equals(VagrantDriver.NAME) && location.machines().isPresent();
     }
 
@@ -57,8 +88,8 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** The lab of the file, the environment and the options, even if another one exists. */
-    public Lab describe(Optional<Integer> count) {
-        var lab = location.lab();
+    public LabSpec describe(Optional<Integer> count) {
+        var lab = location.spec();
         if (location.machines().isPresent()) {
             lab = lab.withDriver(VagrantDriver.NAME);
         }
@@ -84,7 +115,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */
-    private static Lab onNetwork(Lab lab, String network) {
+    private static LabSpec onNetwork(LabSpec lab, String network) {
         if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
             throw LabException.invalid(
                     "LAB_NET=%s in the environment: use three numbers, such as 192.168.56".formatted(network));
@@ -101,7 +132,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         return Optional.ofNullable(turtles).map(Integer::valueOf);
     }
 
-    private Lab checked(Lab existing) {
+    private LabSpec checked(LabSpec existing) {
         if (engine.isPresent() && engine.get() != existing.engine()) {
             throw conflict("engine " + existing.engine());
         }
@@ -112,7 +143,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         return existing;
     }
 
-    private static void checkCount(Lab existing, int count) {
+    private static void checkCount(LabSpec existing, int count) {
         if (existing.nodes().size() != count) {
             throw conflict("%d nodes".formatted(existing.nodes().size()));
         }
@@ -124,7 +155,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
                 "this lab was created with %s: run `labctl down` first, which removes its data".formatted(how));
     }
 
-    private LiveLab live(Lab lab) {
+    private LiveLab live(LabSpec lab) {
 
         var folder = location.folder();
         var opened = session.drivers().open(lab.driver(), folder.path());

@@ -16,12 +16,12 @@ class ArchitectureTest implements LayeringRules {
             List.of("cli"),
             List.of("teach"),
             List.of("slowmotion"),
-            List.of("bench", "check", "compare", "doctor", "install", "quorum"),
+            List.of("bench", "check", "compare", "doctor", "install", "quorum", "scenario"),
             List.of("dns", "discovery", "join", "auto"),
             List.of("provider"),
             List.of("fault"),
             List.of("lab"),
-            List.of("client", "cert", "tools"),
+            List.of("client", "cert", "tools", "debug"),
             List.of("setting"),
             List.of("render"));
 

@@ -12,15 +12,17 @@ import picocli.CommandLine.Parameters;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.dns.DnsRegistration;
-import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabFinder;
+import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.teach.incident.IncidentHost;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.LabReplacementGuard;
 import turtlelab.labctl.teach.lesson.LessonTarget;
@@ -85,10 +87,11 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (random && all.size() == 1) {
             throw OptionValues.invalid("name an incident or pass --random, not both");
         }
-        var existing = LabOptions.findIn(IncidentHost.sessionIn(options, options.folder())); // whatever its engine is
+        var existing = LabFinder.findIn(
+                IncidentHost.sessionIn(options.workspace(), options.folder())); // whatever its engine is
         var planned = plan(existing);
-        new ToolOffer(options.session()).requireEtcd(planned.lab());
-        var host = IncidentHost.of(options, planned);
+        new ToolOffer(options.session()).requireEtcd(planned.spec());
+        var host = IncidentHost.of(options.workspace(), planned);
         var chance = new SecureRandom();
         var launcher =
                 new IncidentLauncher(host, new LessonTarget(options.engineChoice(), hasMachines(planned)), chance);
@@ -118,7 +121,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (hasMachines(lab)) {
             progress.note("Deleting the data on the machines.");
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
-            new MachineReset(lab, progress).run();
+            LabProvider.of(lab, progress).resetMachines();
             return;
         }
         progress.note("Removing the existing lab.");
@@ -132,7 +135,7 @@ final class IncidentStartCommand implements Callable<Integer> {
     private LiveLab plan(Optional<LiveLab> existing) {
         var engine = options.engineChoice();
         var machines = existing.filter(IncidentStartCommand::hasMachines);
-        var driver = machines.map(it -> it.lab().driver()).orElse(LocalDriver.NAME);
+        var driver = machines.map(it -> it.spec().driver()).orElse(LocalDriver.NAME);
         if (!options.requestedDriver().orElse(driver).equals(driver)) {
             throw LabException.refused(
                     machines.isPresent()
@@ -141,11 +144,11 @@ final class IncidentStartCommand implements Callable<Integer> {
                                     + " leave --driver out, or run `vagrant up` first");
         }
         if (machines.isPresent()) {
-            return machines.get().withLab(engine.applyTo(machines.get().lab()));
+            return machines.get().withSpec(engine.applyTo(machines.get().spec()));
         }
         var described = existing.isPresent()
                 ? options.described()
-                : options.planned(Optional.empty()).lab();
+                : options.planned(Optional.empty()).spec();
         return LiveLab.on(
                 engine.applyTo(described).withDriver(driver).withSettings(LabSettings.NONE), options.folder());
     }

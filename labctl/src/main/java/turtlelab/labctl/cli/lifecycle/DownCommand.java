@@ -5,11 +5,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl down}. */
@@ -41,7 +41,11 @@ public final class DownCommand implements Callable<Integer> {
         if (lab.isPresent()) {
             down(lab.get());
         } else {
-            options.session().streams().err().println("No lab exists: nothing to remove." + options.seatHint());
+            options.session()
+                    .streams()
+                    .err()
+                    .println("No lab exists: nothing to remove."
+                            + options.finder().seatHint());
         }
         var incident = new IncidentStore(options.folder());
         if (incident.isOpen()) {

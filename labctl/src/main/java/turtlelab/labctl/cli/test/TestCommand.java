@@ -17,14 +17,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import turtlelab.common.base.DebugLog;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.ExitWatchdog;
 import turtlelab.labctl.cli.lifecycle.TemporaryLabOptions;
-import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.debug.DebugOutput;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.scenario.FeatureRunner;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** {@code labctl test}. */
 @Command(
@@ -150,7 +154,7 @@ public final class TestCommand implements Callable<Integer> {
         }
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
-        return new TestPlan(selected, lab.lab(), Optional.of(lab), temporary.relay(), timeoutFactor, strict, output);
+        return new TestPlan(selected, lab.spec(), Optional.of(lab), temporary.relay(), timeoutFactor, strict, output);
     }
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
@@ -167,6 +171,10 @@ public final class TestCommand implements Callable<Integer> {
         var builder =
                 new ProcessBuilder(args).directory(options.session().folder().toFile());
         builder.environment().putAll(options.session().environment());
+        DebugLog.traceCommand(args);
+        if (DebugLog.isOn()) {
+            builder.environment().put(DebugOutput.VARIABLE, "1");
+        }
         var child = builder.inheritIO().start();
         try (var _ = ExitWatchdog.start(ShellCommand.of("sh", "-c", "kill " + child.pid()));
                 var _ = CtrlCHandler.interruptsThisThread(child::destroy)) {
