@@ -78,7 +78,7 @@ by_archives() {
 use_system_java() { # PROGRAM TRAINING_CLASS
     if "/usr/lib/$1/runtime/bin/java" -version >/dev/null 2>&1; then return 0; fi
     java=$(sh "$here/dependencies.sh" java)
-    rm -rf "/usr/lib/$1/runtime" "/usr/lib/$1/$1.aot"
+    rm -rf "/usr/lib/$1/runtime" "/usr/lib/$1/"*.aot
     ln -s "$java" "/usr/lib/$1/runtime"
     echo "install.sh: $1 uses $java; creating its AOT cache"
     (cd "/usr/lib/$1" && TURTLE_REHEARSAL=$2 timeout 300 "bin/$1" >/dev/null 2>&1 </dev/null) || {

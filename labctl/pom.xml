@@ -50,9 +50,18 @@
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
+    <!-- The jar gets picocli's classes from its sources: see the execution "picocli" below. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+      <type>java-source</type>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -155,6 +164,29 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- picocli is released as class files of Java 5, which the AOT cache cannot hold. -->
+          <execution>
+            <id>picocli</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="work" location="${project.build.directory}/picocli-${picocli.version}"/>
+                <unzip src="${info.picocli:picocli:java-source:sources}" dest="${work}" overwrite="false">
+                  <patternset includes="picocli/*.java" excludes="**/package-info.java"/>
+                </unzip>
+                <javac srcdir="${work}" destdir="${work}" release="17" encoding="UTF-8" debug="true"
+                       nowarn="true" includeantruntime="false"/>
+                <sync todir="${project.build.outputDirectory}/picocli">
+                  <fileset dir="${work}/picocli" includes="*.class"/>
+                </sync>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -45,32 +45,45 @@ public final class LabctlAotTraining {
         labctl = new Labctl(Labctl.session(environment, folder));
     }
 
-    /** Exits the JVM, with status 0 if every command succeeded. */
+    /** Exits the JVM, with status 0 if every command succeeded. {@code --short} trains the cache of short commands. */
     public static void main(String[] args) throws IOException {
         var folder = Files.createTempDirectory("labctl-rehearsal");
-        int exit = 1;
         try {
-            train(folder);
-            exit = 0;
+            if (List.of(args).contains("--short")) {
+                trainShortCommands(folder);
+            } else {
+                train(folder);
+            }
         } catch (IOException | InterruptedException | RuntimeException e) {
             System.err.println("AOT training failed: " + e);
-        } finally {
             FileTree.remove(folder);
+            System.exit(1); // threads of libraries may still be running
         }
-        System.exit(exit); // threads of libraries may still be running
+        FileTree.remove(folder);
+        Labctl.main("--version"); // The entry point has classes of its own, and exits.
     }
 
-    /** Runs the commands in this folder. */
+    /** Runs all commands in this folder. */
     public static void train(Path folder) throws IOException, InterruptedException {
-        GrpcChannels.preload();
-        LabFolder.preload();
         var training = new LabctlAotTraining(folder);
         training.run("init", "config turtle1", "help up", "certs create", "certs show");
         training.run("view --no-open --port 0 --for 300ms");
         fetchPage();
+        try (var secured = HttpStubServer.secured(folder)) {
+            probe(secured.url(), secured.tls());
+        }
+        trainShortCommands(folder);
+        new LabctlAotTraining(folder.resolve("lesson")).trainLab(folder.resolve("lesson"), true);
+    }
+
+    /** The JVM loads every class of its cache at each start, so these commands leave out the view, TLS and lessons. */
+    private static void trainShortCommands(Path folder) throws IOException, InterruptedException {
+        GrpcChannels.preload();
+        LabFolder.preload();
+        var training = new LabctlAotTraining(folder.resolve("stub"));
+        training.trainLab(folder.resolve("stub"), false);
         training.trainV3();
-        training.trainHttp(folder);
-        new LabctlAotTraining(folder.resolve("stub")).trainLab(folder.resolve("stub"));
+        training.trainHttp();
     }
 
     private static void fetchPage() throws IOException {
@@ -87,26 +100,27 @@ public final class LabctlAotTraining {
         }
     }
 
-    private void trainHttp(Path folder) throws IOException {
-        try (var plain = HttpStubServer.plain();
-                var secured = HttpStubServer.secured(folder)) {
+    private void trainHttp() throws IOException {
+        try (var plain = HttpStubServer.plain()) {
             run("ctl --timeout=60s --total-timeout=60s --endpoints=" + plain.url() + " set k v");
             probe(plain.url(), Tls.NONE);
-            probe(secured.url(), secured.tls());
         }
     }
 
     /** Runs the commands that inspect a lab, whose only node is a stub. */
-    private void trainLab(Path folder) throws IOException, InterruptedException {
+    private void trainLab(Path folder, boolean withLesson) throws IOException, InterruptedException {
         try (var node = HttpStubServer.plain()) {
             var file = Files.createDirectories(folder).resolve(LabFile.NAME);
             Files.writeString(file, STUB_LAB.formatted(node.socket().getLocalPort()));
             var lab = LiveLab.on(LabFile.read(file), LabFolder.beside(file));
             lab.folder().record(lab.spec());
-            LessonTraining.begin(lab, labctl.session().context().programLocator());
+            if (withLesson) {
+                LessonTraining.begin(lab, labctl.session().context().programLocator());
+                run("lesson show");
+                expect(ExitCodes.CHECK_FAILED, "lesson check");
+            }
             expect(ExitCodes.UNHEALTHY, "status"); // the node has no process
-            run("fault list", "lesson show", "ctl version");
-            expect(ExitCodes.CHECK_FAILED, "lesson check");
+            run("fault list", "ctl version");
         }
     }
 

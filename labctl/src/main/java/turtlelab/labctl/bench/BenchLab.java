@@ -7,8 +7,8 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.provider.LabProvider;
@@ -33,8 +33,14 @@ final class BenchLab implements AutoCloseable {
     }
 
     /** Creates and starts a lab of this engine. */
-    static BenchLab create(Engine engine, WarmBench.Plan plan) throws InterruptedException {
-        var created = new BenchLab(TemporaryLab.open(engine, plan.heap(), NODES), plan.tls());
+    static BenchLab create(BenchEngine engine, WarmBench.Plan plan) throws InterruptedException {
+        return create(engine, plan, RelayMode.NONE);
+    }
+
+    static BenchLab create(BenchEngine engine, WarmBench.Plan plan, RelayMode relay) throws InterruptedException {
+        var created = new BenchLab(TemporaryLab.open(engine.engine(), plan.heap(), NODES), plan.tls());
+        engine.jit().saveIn(created.lab.folder());
+        created.lab.faultDaemon().setRelayMode(relay);
         created.up();
         return created;
     }
@@ -101,10 +107,10 @@ final class BenchLab implements AutoCloseable {
         return leaderReport().status().orElseThrow().term();
     }
 
-    /** The total CPU time of all nodes so far. */
+    /** The total CPU time so far of all nodes, and of the fault daemon if there is one. */
     double cpuMillis() {
-        return lab.spec().nodes().stream()
-                .flatMap(node -> lab.process(node).stream())
+        var nodes = lab.spec().nodes().stream().flatMap(node -> lab.process(node).stream());
+        return Stream.concat(nodes, lab.faultDaemon().process().stream())
                 .flatMap(it -> ProcessHandle.of(it.pid()).stream())
                 .flatMap(it -> it.info().totalCpuDuration().stream())
                 .mapToDouble(it -> it.toNanos() / 1e6)

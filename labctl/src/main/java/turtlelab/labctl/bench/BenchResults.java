@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.bench.workload.LoadResult;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.render.TerminalTable;
 
 /** The measurements of a benchmark, shown as medians over the rounds. */
@@ -37,11 +36,11 @@ public final class BenchResults {
 
     private final Map<String, Row> rows = new LinkedHashMap<>();
 
-    void add(String name, Engine engine, LoadResult result) {
+    void add(String name, BenchEngine engine, LoadResult result) {
         add(name, engine.id(), Unit.PER_SECOND, result);
     }
 
-    void add(String name, Engine engine, Unit unit, double value) {
+    void add(String name, BenchEngine engine, Unit unit, double value) {
         add(name, engine.id(), unit, value);
     }
 

@@ -2,7 +2,6 @@ package turtlelab.labctl.bench;
 
 import java.util.List;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -62,7 +61,7 @@ public final class ColdBench {
         }
     }
 
-    private void measure(ColdSchedule schedule, Engine engine, BenchLab lab) throws InterruptedException {
+    private void measure(ColdSchedule schedule, BenchEngine engine, BenchLab lab) throws InterruptedException {
         results.add("time to healthy", engine, MILLIS, lab.startMillis());
         results.add("CPU of a node's start", engine, MILLIS, lab.startCpuMillis());
         var targets = lab.targets();

@@ -11,7 +11,6 @@ import turtlelab.labctl.bench.workload.KeepAliveWorkload;
 import turtlelab.labctl.bench.workload.UnaryLoad;
 import turtlelab.labctl.bench.workload.UnaryWorkload;
 import turtlelab.labctl.bench.workload.V2Workload;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -64,7 +63,7 @@ public final class WarmBench {
      * @param busy the number of competing CPU-bound processes
      */
     public record Plan(
-            List<Engine> engines,
+            List<BenchEngine> engines,
             List<String> only,
             int rounds,
             Duration length,
@@ -87,7 +86,7 @@ public final class WarmBench {
 
     /** Creates the labs, measures, and removes the labs. */
     public BenchResults run() throws InterruptedException {
-        var labs = new LinkedHashMap<Engine, BenchLab>();
+        var labs = new LinkedHashMap<BenchEngine, BenchLab>();
         var guard = TemporaryLab.closedAtCtrlC(progress);
         try (var _ = BackgroundCpuLoad.start(plan.busy())) {
             for (var engine : plan.engines()) {
@@ -102,7 +101,7 @@ public final class WarmBench {
         }
     }
 
-    private void measure(Map<Engine, BenchLab> labs) throws InterruptedException {
+    private void measure(Map<BenchEngine, BenchLab> labs) throws InterruptedException {
         for (var lab : labs.entrySet()) {
             fill(lab.getKey(), lab.getValue());
         }
@@ -120,7 +119,7 @@ public final class WarmBench {
         }
     }
 
-    private void load(Map<Engine, BenchLab> labs, int round) throws InterruptedException {
+    private void load(Map<BenchEngine, BenchLab> labs, int round) throws InterruptedException {
         for (var workload : workloads) {
             for (var lab : labs.entrySet()) {
                 reportProgress(round, workload.name(), lab.getKey());
@@ -130,7 +129,7 @@ public final class WarmBench {
         }
     }
 
-    private void measureMemoryAndRecovery(int round, Engine engine, BenchLab lab) throws InterruptedException {
+    private void measureMemoryAndRecovery(int round, BenchEngine engine, BenchLab lab) throws InterruptedException {
         var memory = BenchResults.Unit.MEGABYTES;
         results.add("memory of a node", engine, memory, lab.residentBytes() / 1024.0 / 1024.0);
         if (plan.watches() > 0) {
@@ -149,7 +148,7 @@ public final class WarmBench {
         }
     }
 
-    private void fill(Engine engine, BenchLab lab) throws InterruptedException {
+    private void fill(BenchEngine engine, BenchLab lab) throws InterruptedException {
         var keys = new GrpcLoadLoop.Bound(FILL_TIMEOUT, UnaryLoad.KEYS);
         new UnaryWorkload(UnaryLoad.Put.of(512)).run(lab.targets(), keys);
         for (var workload : workloads) {
@@ -164,7 +163,7 @@ public final class WarmBench {
         }
     }
 
-    private void reportProgress(int round, String what, Engine engine) {
+    private void reportProgress(int round, String what, BenchEngine engine) {
         progress.note("round %d of %d: %s, %s".formatted(round, plan.rounds(), what, engine));
     }
 }

@@ -12,12 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.bench.BenchEngine;
 import turtlelab.labctl.bench.BenchResults;
 import turtlelab.labctl.bench.ColdBench;
 import turtlelab.labctl.bench.CommandBench;
+import turtlelab.labctl.bench.IdleBench;
 import turtlelab.labctl.bench.WarmBench;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.JitSetting;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
@@ -54,6 +57,14 @@ final class BenchCommand implements Callable<Integer> {
     private List<Engine> engines = List.of();
 
     @Option(
+            names = "--jit",
+            split = ",",
+            paramLabel = "NAME",
+            defaultValue = "c1,tiered",
+            description = "JIT settings with which turtled is measured (${DEFAULT-VALUE}).")
+    private List<JitSetting> jits = List.of();
+
+    @Option(
             names = "--only",
             paramLabel = "TEXT",
             description = "Run only benchmarks whose name contains this text, such as put, 'range, 64',"
@@ -71,7 +82,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How long each load runs, except with --cold and --commands (${DEFAULT-VALUE}).")
+            description = "How long each load runs, except with --cold, --idle and --commands (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
@@ -98,6 +109,9 @@ final class BenchCommand implements Callable<Integer> {
     @Option(names = "--cold", description = "Measure the first minute of fresh clusters, and their CPU time.")
     private boolean cold;
 
+    @Option(names = "--idle", description = "Measure the CPU time of fresh labs in a minute without requests.")
+    private boolean idle;
+
     @Option(
             names = "--commands",
             description = "Measure how long ctl, status, fault and lesson check take, beside etcdctl.")
@@ -123,7 +137,9 @@ final class BenchCommand implements Callable<Integer> {
         GRPC.setLevel(Level.WARNING);
         var session = labctl.session();
         var length = Duration.ofSeconds(seconds);
-        var plan = new WarmBench.Plan(engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
+        var ownJit = JitSetting.ofLocalLab(session.environment());
+        var measured = BenchEngine.list(engines, jits, ownJit);
+        var plan = new WarmBench.Plan(measured, only, rounds, length, keys(fill), watches, heap, busy, tls);
         check(plan);
         session.requireFullSpeed();
         try (var progress = session.terminal().progress(session.streams())) {
@@ -133,6 +149,11 @@ final class BenchCommand implements Callable<Integer> {
                 out.println(results.json());
             } else {
                 results.table(session.terminal().width()).forEach(out::println);
+                if (!commands && engines.contains(Engine.TURTLED)) {
+                    progress.note(("\"turtled\" is TURTLED_JIT=%s, which `labctl up` gives you here."
+                                    + " Installed services use tiered.")
+                            .formatted(ownJit));
+                }
             }
         }
         return ExitCodes.OK;
@@ -142,6 +163,9 @@ final class BenchCommand implements Callable<Integer> {
             throws InterruptedException, IOException {
         if (commands) {
             return new CommandBench(plan, programs, progress).run();
+        }
+        if (idle) {
+            return new IdleBench(plan, progress).run();
         }
         return cold ? new ColdBench(plan, progress).run() : new WarmBench(plan, progress).run();
     }
@@ -156,6 +180,10 @@ final class BenchCommand implements Callable<Integer> {
         if (commands && (hasLoadOptions || !engines.contains(Engine.TURTLED))) {
             throw OptionValues.invalid("--commands measures a default lab of turtled:"
                     + " leave out --engines, --cold, --tls, --only, --fill and --watches");
+        }
+        if (idle && (commands || cold || !only.isEmpty() || plan.fill() > 0 || watches > 0)) {
+            throw OptionValues.invalid(
+                    "--idle sends no requests: leave out --commands, --cold, --only, --fill and --watches");
         }
         if (cold && (plan.fill() > 0 || watches > 0)) {
             throw OptionValues.invalid("--cold measures empty clusters: leave --fill and --watches out");

@@ -166,6 +166,7 @@ public record ClientEndpoints(LiveLab lab) {
     public void write(List<Endpoint> all) {
         try {
             AtomicFile.write(file(), JSON.writeValueAsString(all));
+            lab.faultDaemon().wake();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

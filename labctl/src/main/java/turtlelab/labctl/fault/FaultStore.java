@@ -25,6 +25,7 @@ public final class FaultStore {
 
     private static final JsonMapper JSON = new JsonMapper();
 
+    private final FaultDaemonProcess daemon;
     private final Path file;
     private final Path ack;
 
@@ -44,6 +45,7 @@ public final class FaultStore {
     public record Ack(long edition, String problem) {}
 
     public FaultStore(FaultDaemonProcess daemon) {
+        this.daemon = daemon;
         file = daemon.path().resolve("faults.json");
         ack = daemon.path().resolve("receipt.json");
     }
@@ -76,6 +78,7 @@ public final class FaultStore {
                         old.edition() + 1,
                         faults.stream().mapToInt(Fault::id).reduce(old.lastId(), Math::max),
                         faults));
+        daemon.wake();
         return old.edition() + 1;
     }
 

@@ -15,6 +15,8 @@ import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
+import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -25,6 +27,9 @@ import turtlelab.drivers.local.DetachedProcess;
  * faults while no labctl runs.
  */
 public final class FaultDaemonProcess {
+
+    /** The request on the control socket that makes the daemon reconcile at once. */
+    public static final String WAKE = "wake";
 
     private static final String MAIN = "turtlelab.labctl.fault.daemon.FaultDaemon";
     private static final String RELAY_KEY = "relay";
@@ -125,6 +130,18 @@ public final class FaultDaemonProcess {
         } catch (IOException e) { // a timeout is caused by a fault
             return e instanceof ConnectException;
         }
+    }
+
+    /** Tells the daemon that its files or a node's process have changed. It does not wait for the response. */
+    public void wake() {
+        try (var connection = new LabSocket(path()).connect()) {
+            connection.send(WAKE);
+        } catch (IOException _) { // A daemon that is not listening yet reconciles when it starts.
+        }
+    }
+
+    public Optional<NodeProcess> process() {
+        return daemon().process();
     }
 
     public boolean isRunning() {

@@ -283,7 +283,8 @@ public final class LiveLab {
             launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
         }
         var daemon = driver.hasInstalledDaemon() ? ProgramLocator.installed(spec) : daemon(node);
-        driver.launch(node, JitSetting.apply(daemon, folder, System.getenv()));
+        driver.launch(node, JitSetting.apply(daemon, folder, driver.hasInstalledDaemon(), System.getenv()));
+        faultDaemon().wake();
     }
 
     private ShellCommand daemon(NodeSpec node) {

@@ -15,25 +15,30 @@ class JitSettingTest {
     Path folder;
 
     @Test
-    void onlyAShortLivedLabGetsC1() {
-        var lab = new LabFolder(folder.resolve(LabFolder.NAME));
-        assertThat(JitSetting.apply(DAEMON, lab, Map.of())).isEqualTo(DAEMON);
-
-        lab.markShortLived();
-        assertThat(JitSetting.apply(DAEMON, lab, Map.of()).environment())
+    void aLocalLabGetsC1AndAServiceKeepsItsOwnSetting() {
+        var lab = new LabFolder(folder);
+        assertThat(JitSetting.apply(DAEMON, lab, false, Map.of()).environment())
                 .isEqualTo(Map.of("A", "b", "TURTLED_JIT", "c1"));
-
-        lab.clear();
-        assertThat(JitSetting.apply(DAEMON, lab, Map.of())).isEqualTo(DAEMON);
+        assertThat(JitSetting.apply(DAEMON, lab, true, Map.of())).isEqualTo(DAEMON);
     }
 
     @Test
-    void theUsersChoiceWins() {
-        var lab = new LabFolder(folder);
+    void aShortLivedLabGetsASmallYoungGenerationUntilItIsDestroyed() {
+        var lab = new LabFolder(folder.resolve(LabFolder.NAME));
         lab.markShortLived();
+        assertThat(JitSetting.apply(DAEMON, lab, true, Map.of()).environment())
+                .containsEntry("TURTLED_JIT", "c1")
+                .containsKey("TURTLED_SMALL_YOUNG");
+        lab.clear();
+        assertThat(JitSetting.apply(DAEMON, lab, true, Map.of())).isEqualTo(DAEMON);
+    }
 
-        assertThat(JitSetting.apply(DAEMON, lab, Map.of("TURTLED_JIT", "tiered"))
-                        .environment())
-                .containsEntry("TURTLED_JIT", "tiered");
+    @Test
+    void theUsersChoiceWinsExceptInABenchmark() {
+        var lab = new LabFolder(folder);
+        var own = Map.of("TURTLED_JIT", "tiered");
+        assertThat(JitSetting.apply(DAEMON, lab, false, own).environment()).containsAllEntriesOf(own);
+        JitSetting.C1.saveIn(lab);
+        assertThat(JitSetting.apply(DAEMON, lab, false, own).environment()).containsEntry("TURTLED_JIT", "c1");
     }
 }

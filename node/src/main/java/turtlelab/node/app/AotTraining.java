@@ -74,7 +74,7 @@ public final class AotTraining {
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer));
-        Thread.ofPlatform().daemon().name("daemon").start(() -> Main.run(flags));
+        Thread.ofPlatform().daemon().name("daemon").start(() -> Main.main(flags.toArray(String[]::new)));
         TrainingClient.call(Scope.HEALTH, List.of(client));
         tls.sendRequests();
         SystemdNotifier.from(Map.of("NOTIFY_SOCKET", folder.resolve("nobody").toString()))

@@ -59,6 +59,9 @@ public final class HeapShares {
 
     public static final long WATCHES = part(2);
 
+    /** The requests of waiting Lock calls; Campaign and Observe each have as much again. */
+    public static final long WAITING_CALLS = part(2);
+
     /** Watch events that wait in the queues of slow streams. */
     public static final long QUEUED_EVENTS = part(1);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.RequestOp;
@@ -140,13 +141,14 @@ final class FullHeapIT {
         assertThat(errors.take().get()).contains("too many requests");
     }
 
-    @Test
-    void aMemberWithTooMuchDataForItsHeapNamesOneThatSuffices() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"V2_VALUES", "KEYS"})
+    void aMemberWithTooMuchDataForItsHeapNamesOneThatSuffices(HeapResource resource) throws Exception {
         var node = new TestNode(directory, NETWORK, 1);
         long index;
         try (var first = startWithHeap("128m", node)) {
             awaitIndex(node, first, 3);
-            assertThat(fill(HeapResource.V2_VALUES, connect(node))).contains("no memory");
+            assertThat(fill(resource, connect(node))).contains(resource.refusal);
             assertThat(first.output()).doesNotContain("TURTLED_HEAP=");
             index = appliedIndex(node);
             first.stop();
@@ -164,6 +166,47 @@ final class FullHeapIT {
         }
         awaitIndex(node, startWithHeap(heap, node), index);
         assertThat(node.put("still", "serving")).isTrue();
+    }
+
+    @Test
+    void aFullV2TreeAcceptsWritesThatAddNothing() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        awaitIndex(node, start(node, node.entry()), 3);
+        var client = connect(node);
+        assertThat(client.v2("PUT", "/keys/lock", "value=me&ttl=1000")).isEmpty();
+        fill(HeapResource.V2_VALUES, client);
+        for (int step = 0; step < 300; step++) {
+            HeapResource.KEYS.grow(client, step);
+        } // They share the budget.
+
+        assertThat(client.v2("PUT", "/keys/lock", "value=another")).contains("no memory");
+        assertThat(client.v2("PUT", "/keys/lock?prevValue=me", "value=me&ttl=1000"))
+                .isEmpty();
+        assertThat(client.v2("PUT", "/keys/d/k1", "value=")).isEmpty();
+    }
+
+    @Test
+    void streamsAndConnectionsAreRefusedBeforeTheyFillTheHeap() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        var process = start(node, node.entry());
+        awaitIndex(node, process, 3);
+        var request = "POST /v3/lease/keepalive HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{}";
+        var statuses = new ArrayList<String>();
+        try (var sockets = new Closer()) {
+            while (statuses.size() < 4_000 && !statuses.contains("")) {
+                var socket = sockets.add(new Socket(node.host(), 2379));
+                var next = statuses.contains("HTTP/1.1 429")
+                        ? "GET /version HTTP/1.1\r\nHost: x\r\n\r\n".repeat(2)
+                        : request;
+                socket.getOutputStream().write(next.getBytes(UTF_8));
+                statuses.add(new String(socket.getInputStream().readNBytes(12), UTF_8));
+            }
+        }
+
+        assertThat(statuses.indexOf("HTTP/1.1 429")).isBetween(400, 600);
+        assertThat(statuses.indexOf("")).isBetween(2_500, 3_000);
+        assertThat(process.output()).contains("too many connections");
+        eventually("a stream is accepted again", () -> node.v3("/lease/keepalive", "{}"), it -> it.contains("result"));
     }
 
     private ServerProcess startWithHeap(String heap, TestNode node) {

@@ -18,18 +18,25 @@ final class WatchFixture {
     /** Enough for all tests except the one that exhausts it. */
     static final long MAX_BYTES = 1 << 20;
 
-    static final WatchLimits LIMITS = new WatchLimits(MAX_BYTES, 4 << 20, 2 << 20);
-
     final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
     final ManualNodeTime time = new ManualNodeTime();
     final WatchEventCounts events = new WatchEventCounts();
-    final WatchDispatcher dispatcher =
-            new WatchDispatcher(state.kv(), new ProgressTimer(time, INTERVAL), events, LIMITS);
+    final WatchDispatcher dispatcher;
+    private final WatchLimits limits;
     private long index;
+
+    WatchFixture() {
+        this(new WatchLimits(MAX_BYTES, 4 << 20, 2 << 20));
+    }
+
+    WatchFixture(WatchLimits limits) {
+        this.limits = limits;
+        this.dispatcher = new WatchDispatcher(state.kv(), new ProgressTimer(time, INTERVAL), events, limits);
+    }
 
     /** A client that records its responses while it is ready. */
     final class Client implements WatchClient {
-        final WatchStream stream = new WatchStream(this, _ -> {}, events, LIMITS);
+        final WatchStream stream = new WatchStream(this, _ -> {}, events, limits);
         final List<WatchStreamResponse> received = new ArrayList<>();
         int accepts = Integer.MAX_VALUE;
         int asked;

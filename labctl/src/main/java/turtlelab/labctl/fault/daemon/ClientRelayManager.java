@@ -32,13 +32,21 @@ final class ClientRelayManager {
     private final Map<ClientEndpoints.Endpoint, Relay> open = new HashMap<>();
     private final ResetSchedule resets = new ResetSchedule();
 
+    private boolean hasStartingNodes;
+
     ClientRelayManager(MessageHoldQueue holdQueue) {
         this.holdQueue = holdQueue;
+    }
+
+    /** Whether an endpoint waits for its node to listen. */
+    boolean hasStartingNodes() {
+        return hasStartingNodes;
     }
 
     /** Opens and closes relays, and applies the faults of their links. */
     void reconcile(LiveLab lab, EffectiveFaults effective) throws IOException {
         var clients = new ClientEndpoints(lab);
+        hasStartingNodes = false;
         var wanted = clients.all();
         faultTable.set(effective.linkFaults());
         var due = resets.takeDue(effective);
@@ -71,6 +79,7 @@ final class ClientRelayManager {
                 relay.close();
             }
         }
+        hasStartingNodes |= !isDead && !closed.isEmpty();
         if (!isDead && !closed.isEmpty() && ClientEndpoints.listens(clients.upstream(node))) {
             for (var endpoint : closed) {
                 open.put(endpoint, listen(clients, node, endpoint));

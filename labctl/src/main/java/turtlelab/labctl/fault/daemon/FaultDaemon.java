@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
@@ -24,13 +25,14 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * The daemon that reconciles a lab with its fault file, many times a second. It runs in a {@link
+ * The daemon that reconciles a lab with its fault file whenever either changes. It runs in a {@link
  * FaultDaemonProcess}, and keeps no state that a successor could not rebuild.
  */
 public final class FaultDaemon {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(200);
+    /** A node that was just launched takes a moment to appear in the process table. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
+
     private static final int MAX_LOGGED = 1000;
     private static final Path WORKING_DIR = Path.of("/proc/self/cwd");
 
@@ -40,7 +42,8 @@ public final class FaultDaemon {
     private final CpuThrottler throttler = new CpuThrottler();
     private final List<NodeUpdater<?>> updaters;
     private volatile LiveLab lab;
-    private volatile Duration pause = POLL_INTERVAL;
+    private final ReconcileTimer timer = new ReconcileTimer();
+    private final ReconcileTimer expiryTimer = new ReconcileTimer();
     private final Set<String> logged = new HashSet<>();
 
     private FaultDaemon(LiveLab lab) {
@@ -50,7 +53,7 @@ public final class FaultDaemon {
         relayManager = new RelayManager(processes, holdQueue);
         clientRelays = new ClientRelayManager(holdQueue);
         try {
-            RelayControlHandler.open(lab.faultDaemon(), holdQueue);
+            RelayControlHandler.open(lab.faultDaemon(), holdQueue, timer);
         } catch (IOException e) { // relays still work, at normal speed and unobserved
             log(e);
         }
@@ -66,14 +69,18 @@ public final class FaultDaemon {
         var folder = folder().orElseThrow();
         var daemon = new FaultDaemon(LiveLab.on(folder.recorded().orElseThrow(), folder));
         Thread.ofPlatform().daemon().name("fault-expiry").start(daemon::healExpiredFaults);
+        var settled = Deadline.in(SETTLE_TIME, Clock.SYSTEM);
         for (var now = folder(); now.isPresent(); now = folder()) {
+            var pause = ReconcileTimer.IDLE_PAUSE;
             try {
                 daemon.reloadLab(now.get());
-                daemon.reconcile();
+                pause = daemon.reconcile();
             } catch (LabException | UncheckedIOException e) { // such as a full disk: keep relaying
                 daemon.log(e);
             }
-            Clock.SYSTEM.pause(daemon.pause);
+            if (daemon.timer.await(settled.isOver() ? pause : ReconcileTimer.RETRY_PAUSE)) {
+                settled = Deadline.in(SETTLE_TIME, Clock.SYSTEM);
+            }
         }
     }
 
@@ -97,7 +104,8 @@ public final class FaultDaemon {
                 .ifPresent(it -> lab = LiveLab.on(it, folder));
     }
 
-    private void reconcile() {
+    /** Makes one pass, and returns when the next is due. */
+    private Duration reconcile() {
         var store = new FaultStore(lab.faultDaemon());
         var state = store.read();
         var effective = new EffectiveFaults(state.faults(), FaultStore.now());
@@ -119,19 +127,22 @@ public final class FaultDaemon {
         }
         relayManager.set(effective, !state.faults().isEmpty() && new SupportedFaults(lab).hasFirewall());
         throttler.set(lab, effective);
-        pause = state.faults().isEmpty() && !relayManager.hasStartingNodes() ? IDLE_POLL_INTERVAL : POLL_INTERVAL;
         if (state.edition() > 0) {
             store.acknowledge(new FaultStore.Ack(state.edition(), String.join("; ", problems)));
         }
+        if (state.faults().stream().anyMatch(it -> it.isDueAt(effective.now()))) {
+            expiryTimer.wake();
+        }
+        boolean isUnfinished =
+                !problems.isEmpty() || relayManager.hasStartingNodes() || clientRelays.hasStartingNodes();
+        return isUnfinished ? ReconcileTimer.RETRY_PAUSE : ReconcileTimer.pauseFor(effective);
     }
 
     /** Runs on its own thread, since restarting a node takes seconds and needs the main loop. */
     private void healExpiredFaults() {
         while (true) {
             try {
-                Clock.SYSTEM.pause(pause);
-
-                if (new FaultStore(lab.faultDaemon()).hasExpired()) {
+                if (expiryTimer.await(Duration.ofMinutes(1)) && new FaultStore(lab.faultDaemon()).hasExpired()) {
                     new FaultInjector(lab, ProgressReporter.silent()).healExpired();
                 }
             } catch (LabException | UncheckedIOException e) {

@@ -16,20 +16,28 @@ import turtlelab.labctl.lab.FaultDaemonProcess;
 final class RelayControlHandler implements ControlSocketServer.Handler {
 
     private final MessageHoldQueue holdQueue;
+    private final ReconcileTimer timer;
     private TrafficObserver.@Nullable Subscription subscription;
 
-    private RelayControlHandler(MessageHoldQueue holdQueue) {
+    private RelayControlHandler(MessageHoldQueue holdQueue, ReconcileTimer timer) {
+        this.timer = timer;
         this.holdQueue = holdQueue;
     }
 
     /** Serves on the fault daemon's socket until the daemon exits. */
-    static void open(FaultDaemonProcess daemon, MessageHoldQueue holdQueue) throws IOException {
+    static void open(FaultDaemonProcess daemon, MessageHoldQueue holdQueue, ReconcileTimer timer) throws IOException {
         ControlSocketServer.open(
-                "relay-control", new LabSocket(daemon.path()).listen(), () -> new RelayControlHandler(holdQueue));
+                "relay-control",
+                new LabSocket(daemon.path()).listen(),
+                () -> new RelayControlHandler(holdQueue, timer));
     }
 
     @Override
     public String handle(String request) throws IOException {
+        if (request.equals(FaultDaemonProcess.WAKE)) {
+            timer.wake();
+            return LabSocket.DONE;
+        }
         if (request.equals(RelayControlClient.POLL_TRAFFIC)) {
             return ControlConnection.encode(pollTraffic());
         }

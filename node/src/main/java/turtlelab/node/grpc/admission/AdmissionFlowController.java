@@ -185,6 +185,14 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         new Http2Call(http2, context, stream.id()).end(EtcdError.TOO_MANY_REQUESTS.status());
     }
 
+    /** Releases the memory of a stream's newest request if all of it has arrived, since the call has handled it. */
+    void releaseHandled(Http2Stream stream) {
+        StreamAdmission state = stream.getProperty(stateKey);
+        if (state != null && !state.isWaiting() && state.messages.isComplete() && unconsumedBytes(stream) == 0) {
+            release(state);
+        }
+    }
+
     /** Releases the previous message's reservation, or cancels its wait. */
     private void release(StreamAdmission state) {
         state.cancelDeadline();

@@ -82,6 +82,17 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
         http2.flush(context);
     }
 
+    /** Returns the memory of the handled requests to their budget, although the call stays open. Any thread. */
+    public void releaseRequest() {
+        context.executor().execute(() -> {
+            var stream = http2.connection().stream(id);
+            if (stream != null
+                    && http2.connection().local().flowController() instanceof AdmissionFlowController admission) {
+                admission.releaseHandled(stream);
+            }
+        });
+    }
+
     /** Ends the call with a status. Event loop only. */
     public void end(Status status) {
         var stream = http2.connection().stream(id);

@@ -1,10 +1,11 @@
 package turtlelab.node.grpc.lock;
 
+import com.google.protobuf.Message;
 import io.grpc.Metadata;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.stream.ClientWaiter;
@@ -12,6 +13,7 @@ import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.concurrency.LockWaiter;
+import turtlelab.node.listener.admission.ByteSemaphore;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
@@ -19,17 +21,17 @@ import turtlelab.node.state.auth.RequiredPermission;
  * A server for single-request calls that may block indefinitely. Each runs on its own virtual
  * thread, whose waits are cancelled when the client disconnects.
  */
-final class BlockingCall<Q, A> implements StreamServer<Q, A> {
+final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingCall.class);
 
-    /** Calls of one kind that may wait at once; more are refused as overload. */
-    private static final int MAX_CALLS = 10_000;
+    /** A waiting call holds its name several times: in its request, its keys and its subscriptions. */
+    private static final int REQUEST_COPIES = 6;
 
     private final String name;
     private final AuthGuard guard;
     private final Function<Q, RequiredPermission> permission;
     private final Handler<Q, A> handler;
-    private final Semaphore permits = new Semaphore(MAX_CALLS);
+    private final ByteSemaphore memory = new ByteSemaphore(HeapShares.WAITING_CALLS, 0);
 
     /** A handler that responds and ends the call. */
     interface Handler<Q, A> {
@@ -46,6 +48,11 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
     @Override
     public StreamListener<Q> open(ResponseSink<A> sink, Metadata headers) {
         return new Call(sink, guard.authenticate(headers).longLived());
+    }
+
+    /** One request of any legal size fits, and leaves room for small ones. */
+    private long costOf(Q request) {
+        return Math.min((long) REQUEST_COPIES * request.getSerializedSize(), memory.capacity() / 4 * 3);
     }
 
     /** The handler's view of the client. */
@@ -106,7 +113,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
 
         @Override
         public void request(Q request) {
-            if (started || !permits.tryAcquire()) {
+            if (started || !memory.tryAcquire(costOf(request))) {
                 sink.fail(started ? EtcdError.INTERNAL : EtcdError.TOO_MANY_REQUESTS);
                 return;
             }
@@ -147,7 +154,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
                 LOG.error("{} failed with an internal error", name, bug);
                 sink.fail(EtcdError.INTERNAL);
             } finally {
-                permits.release();
+                memory.release(costOf(request));
             }
         }
     }

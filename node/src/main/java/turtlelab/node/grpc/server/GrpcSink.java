@@ -16,6 +16,9 @@ import turtlelab.node.grpc.stream.SendBuffer;
  * budget until gRPC reports that all have left. Parts of a message go straight to the HTTP/2 stream.
  */
 final class GrpcSink<A> implements ResponseSink<A> {
+    /** A smaller request stays in its budget until the next one, which saves a task for each keepalive. */
+    private static final int MAX_KEPT_REQUEST_BYTES = 128;
+
     private final ServerCall<?, A> call;
     private final Http2Call stream = Http2Call.starting();
     private final ToIntFunction<A> size;
@@ -23,6 +26,7 @@ final class GrpcSink<A> implements ResponseSink<A> {
     private final GrpcTraffic traffic;
     private Runnable readyListener = () -> {};
     private boolean headersSent;
+    private volatile int requestBytes;
 
     /** The part of the buffer's account that is in gRPC's hands. */
     private long messageBytes;
@@ -33,6 +37,11 @@ final class GrpcSink<A> implements ResponseSink<A> {
         this.buffer = new SendBuffer(budget, new ProtobufFormat());
         this.traffic = traffic;
         call.setOnReadyThreshold(1); // For gRPC, "ready" now means that nothing is buffered.
+    }
+
+    /** Notes the size of the newest request. The call has handled it when it asks for more. */
+    void setRequestBytes(int bytes) {
+        requestBytes = bytes;
     }
 
     /** Sets what runs when a full buffer has space again. Event loop. */
@@ -96,6 +105,9 @@ final class GrpcSink<A> implements ResponseSink<A> {
 
     @Override
     public void requestMore(int requests) {
+        if (requestBytes > MAX_KEPT_REQUEST_BYTES) {
+            stream.releaseRequest();
+        }
         call.request(requests);
     }
 

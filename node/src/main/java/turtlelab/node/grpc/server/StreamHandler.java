@@ -66,7 +66,10 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
         @Override
         public void onMessage(IncomingMessage<Q> incoming) {
             switch (incoming) {
-                case IncomingMessage.Parsed<Q>(var request) -> stream.request(request);
+                case IncomingMessage.Parsed<Q>(var request) -> {
+                    sink.setRequestBytes(request.getSerializedSize());
+                    stream.request(request);
+                }
                 case IncomingMessage.Unreadable<Q>(var why) -> stream.unreadable(why);
             }
         }

@@ -6,8 +6,9 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -69,14 +70,18 @@ final class JsonStreamCall<Q extends Message, A> {
             throws IOException, InterruptedException {
         var requests = new RequestStream<Q>(body, rpc.method());
         try {
-            var first = isUnary && isOneBody ? Optional.of(requests.only()) : requests.next();
+            var first = new ArrayList<>(
+                    isUnary && isOneBody
+                            ? List.of(requests.only())
+                            : requests.next().stream().toList());
             var queue = new ResponseQueue<>(rpc.size(), budget);
             var opened = rpc.open(queue, GrpcHeaders.of(headers));
             var call = new SynchronizedListener<>(opened);
             var end = endAfter(limit, opened);
             try (var reader = new StreamRequestReader<>(requests, call, queue)) {
-                first.ifPresent(call::request);
-                reader.start(first.isPresent());
+                first.forEach(call::request);
+                reader.start(!first.isEmpty());
+                first.clear(); // The call may last for hours, and the request may be large.
                 write(new WriteContext<>(responses, reader, call, queue));
             } finally {
                 end.complete(null);

@@ -51,14 +51,24 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
 
     private void readAll() {
         try {
-            for (var next = await(); !closed && next.isPresent(); next = await()) {
-                call.request(next.get());
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = forwardNext();
             }
         } catch (InterruptedException _) {
             LOG.debug("the streaming call has ended");
         } catch (IOException | BadJsonException e) {
             LOG.debug("cannot read further requests of a stream", e);
         }
+    }
+
+    private boolean forwardNext() throws IOException, BadJsonException, InterruptedException {
+        var next = await();
+        if (closed || next.isEmpty()) {
+            return false;
+        }
+        call.request(next.get());
+        return true;
     }
 
     /** The thread may be interrupted only here, because handling a request may read the store. */

@@ -61,14 +61,14 @@ class LockCancellationTest {
         var reading = new CountDownLatch(1);
         var gone = new AtomicBoolean();
         var interrupted = new CompletableFuture<Boolean>();
-        var server =
-                new BlockingCall<String, String>("observe", guard, _ -> RequiredPermission.Level.ANYBODY, (_, _) -> {
+        var server = new BlockingCall<LeaderRequest, String>(
+                "observe", guard, _ -> RequiredPermission.Level.ANYBODY, (_, _) -> {
                     reading.countDown();
                     eventually("the client leaves", gone::get);
                     interrupted.complete(Thread.currentThread().isInterrupted());
                 });
         var call = server.open(new Client<>(), new Metadata());
-        call.request("who leads?");
+        call.request(LeaderRequest.getDefaultInstance());
         assertThat(reading.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         call.closed();
         gone.set(true);

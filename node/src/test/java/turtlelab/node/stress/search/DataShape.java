@@ -14,17 +14,17 @@ record DataShape(int keys, int nameBytes, int valueBytes, boolean hasLease) {
     private static final int MAX_TXN_BYTES = 1_000_000;
     private static final int MAX_TXN_OPERATIONS = 128;
 
-    /** Each shape either is larger than the heap, or nearly fills the budget for data, or is quick to write. */
+    /** Each shape either is larger than the heap, or fills much of the budget for data, or is quick to write. */
     static DataShape pick(Random random) {
         boolean hasLease = random.nextBoolean();
         return RequestGenerator.pick(
                 random,
                 List.of(
                         new DataShape(4, 16, 1_000_000, hasLease),
-                        new DataShape(50, 16, 1_500_000, hasLease),
-                        new DataShape(7_000, 16, 10_000, hasLease),
-                        new DataShape(hasLease ? 90_000 : 180_000, 16, 10, hasLease),
-                        new DataShape(hasLease ? 200 : 400, 100_000, 10, hasLease)));
+                        new DataShape(70, 16, 1_500_000, hasLease),
+                        new DataShape(10_000, 16, 10_000, hasLease),
+                        new DataShape(150_000, 16, 10, hasLease),
+                        new DataShape(hasLease ? 380 : 600, 100_000, 10, hasLease)));
     }
 
     ByteString key(int number) {

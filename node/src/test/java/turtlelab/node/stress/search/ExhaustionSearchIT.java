@@ -26,7 +26,7 @@ final class ExhaustionSearchIT {
     private static final int BURSTS = 10;
 
     /** The page cache, the newest log entries, accounts and leases remain after all clients and keys are gone. */
-    private static final int RETAINED_MB = 16;
+    private static final int RETAINED_MB = 22;
 
     @TempDir
     private Path directory;

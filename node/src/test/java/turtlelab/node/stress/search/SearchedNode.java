@@ -53,7 +53,7 @@ final class SearchedNode implements AutoCloseable {
         var other = System.getProperty("search.program");
         command.addFirst(
                 other == null ? BuiltPrograms.program("node/bin/turtled").toString() : other);
-        var environment = Map.of("TURTLED_HEAP", System.getProperty("search.heap", "64m"), "TURTLED_JIT", "c1");
+        var environment = Map.of("TURTLED_HEAP", System.getProperty("search.heap", "96m"), "TURTLED_JIT", "c1");
         process = ServerProcess.start(directory.resolve("node.log"), environment, command);
         channel = NettyChannelBuilder.forAddress(address()).usePlaintext().build();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import turtlelab.node.base.CapturedLog;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.RaftMessage;
@@ -67,6 +68,21 @@ final class AppendTrafficTest {
         at(9_000);
         heartbeat(PEER, 2);
         assertThat(traffic.lateHeartbeats()).isEqualTo(1);
+    }
+
+    @Test
+    void aLateHeartbeatIsLoggedInEtcdsWords() {
+        try (var log = new CapturedLog()) {
+            heartbeat(PEER, 1);
+            at(200);
+            heartbeat(PEER, 1);
+            at(450);
+            heartbeat(PEER, 1);
+            assertThat(log.linesWith("leader failed to send out heartbeat on time"))
+                    .singleElement()
+                    .asString()
+                    .endsWith("took 250 ms, expected less than 200 ms");
+        }
     }
 
     private void heartbeat(MemberId to, long term) {

@@ -68,6 +68,8 @@ final class WebSocketInput extends InputStream {
             System.arraycopy(message, position, into, offset, count);
             position += count;
             if (count > 0 && position == message.length && !isEnded) {
+                message = NONE;
+                position = 0;
                 demand.run();
             }
             return count == 0 && length > 0 ? -1 : count;
