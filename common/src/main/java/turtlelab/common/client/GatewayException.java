@@ -1,7 +1,5 @@
 package turtlelab.common.client;
 
-import java.util.stream.Stream;
-
 /** Thrown when the cluster's gateway returns an error; the message is the server's. */
 public final class GatewayException extends Exception {
     private static final long serialVersionUID = 1;
@@ -20,10 +18,7 @@ public final class GatewayException extends Exception {
 
     /** Whether the cluster has authentication on and does not accept the client's credentials. */
     public boolean isDenied() {
-        var text = String.valueOf(getMessage());
-        return Login.isTokenError(text)
-                || Stream.of("authentication failed", "permission denied", "CommonName")
-                        .anyMatch(text::contains);
+        return Login.isDenial(String.valueOf(getMessage()));
     }
 
     /** Whether a learner rejected a request that only voters serve. */

@@ -2,6 +2,7 @@ package turtlelab.common.client;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A user's password and current token, shared by all of its connections. Thread-safe. */
@@ -32,6 +33,13 @@ public final class Login {
     /** Whether a request was rejected for its token. It was not applied, so it may be resent. */
     public static boolean isTokenError(@Nullable String error) {
         return error != null && TOKEN_ERRORS.contains(error);
+    }
+
+    /** Whether authentication is on, and the request had no credentials that allow it. */
+    public static boolean isDenial(String error) {
+        return isTokenError(error)
+                || Stream.of("authentication failed", "permission denied", "CommonName")
+                        .anyMatch(error::contains);
     }
 
     public String user() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import turtlelab.common.base.Clock;
 import turtlelab.common.quorum.Voters;
 
 /** A snapshot of a cluster's members and their health. */
@@ -14,6 +15,12 @@ public record MembershipStatus(List<Probed> members) {
 
     /** A member and its probe result. */
     public record Probed(RemoteMember member, ProbedHealth health) {}
+
+    /** Lists the members of any cluster, and probes them with its client's configuration. */
+    public static MembershipStatus of(GatewayCluster cluster)
+            throws IOException, GatewayException, InterruptedException {
+        return of(cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
+    }
 
     /** Lists the members and probes them all. */
     public static MembershipStatus of(GatewayCluster cluster, LivenessProbe probe)
@@ -40,8 +47,8 @@ public record MembershipStatus(List<Probed> members) {
                 members.stream().filter(probed -> !probed.member().learner()).toList();
         var started =
                 voters.stream().filter(probed -> probed.member().started()).count();
-        var healthy = voters.stream().filter(probed -> probed.health().alive()).count();
-        return new Voters((int) started, (int) (voters.size() - started), (int) healthy);
+        var voting = voters.stream().filter(probed -> probed.health().alive()).count();
+        return new Voters((int) started, (int) (voters.size() - started), (int) voting);
     }
 
     public int learners() {

@@ -5,16 +5,21 @@ import turtlelab.common.quorum.QuorumVerdict.Allowed;
 import turtlelab.common.quorum.QuorumVerdict.Refused;
 
 /**
- * The safety check for every membership change: the members that are healthy <em>now</em> must
+ * The safety check for every membership change: the members that are voting <em>now</em> must
  * still be a majority afterwards, even if a new member never starts. It is pure arithmetic on one
  * snapshot of the members; take a new snapshot for each change.
  *
- * <p>With {@code n} voters, {@code h} of them healthy and {@code q(x) = x/2 + 1}: a voter may be
- * added if {@code h >= q(n+1)}; a dead one removed if {@code h >= q(n)}; a healthy one if also
+ * <p>With {@code n} voters, {@code h} of them voting and {@code q(x) = x/2 + 1}: a voter may be
+ * added if {@code h >= q(n+1)}; a dead one removed if {@code h >= q(n)}; a voting one if also
  * {@code h-1 >= q(n-1)}. At most one member at a time may be waiting to start or to be promoted.
  */
 public final class QuorumGuard {
     private QuorumGuard() {}
+
+    /** Whether a member may be added beside these voters and learners. */
+    public static QuorumVerdict add(Voters now, int learners, boolean asLearner) {
+        return asLearner ? addLearner(now, learners) : addVoter(now);
+    }
 
     /** Whether a voter may be added that may never start. */
     public static QuorumVerdict addVoter(Voters now) {
@@ -22,12 +27,12 @@ public final class QuorumGuard {
             return oneAtATime(now);
         }
         var later = now.withNewcomer();
-        var arithmetic = "%s. With the newcomer %d voters need %d; if it never starts %s healthy."
-                .formatted(now, later.count(), later.quorum(), Voters.are(later.healthy()));
+        var arithmetic = "%s. With the newcomer %d voters need %d; if it never starts %s voting."
+                .formatted(now, later.count(), later.quorum(), Voters.are(later.voting()));
         if (later.hasQuorum()) {
             return new Allowed(arithmetic, Optional.empty());
         }
-        if (now.count() == 1 && now.healthy() == 1) {
+        if (now.count() == 1 && now.voting() == 1) {
             return new Allowed(
                     arithmetic,
                     Optional.of("one member becomes two: writes stop until the second has started;"
@@ -57,12 +62,12 @@ public final class QuorumGuard {
     /** Whether a learner that has caught up may be promoted. */
     public static QuorumVerdict promote(Voters now) {
         var voters = now.count() + 1;
-        var arithmetic = "%s. Promoted, %d voters need %d; %s healthy."
-                .formatted(now, voters, Voters.quorum(voters), Voters.are(now.healthy() + 1));
+        var arithmetic = "%s. Promoted, %d voters need %d; %s voting."
+                .formatted(now, voters, Voters.quorum(voters), Voters.are(now.voting() + 1));
         if (!now.hasQuorum()) {
             return noQuorum(now);
         }
-        return now.healthy() + 1 >= Voters.quorum(voters)
+        return now.voting() + 1 >= Voters.quorum(voters)
                 ? new Allowed(arithmetic, Optional.empty())
                 : new Refused(arithmetic, "bring a dead member back first");
     }
@@ -98,13 +103,13 @@ public final class QuorumGuard {
         };
     }
 
-    /** Whether the cluster keeps its quorum if this many healthy voters stop now. */
+    /** Whether the cluster keeps its quorum if this many voting voters stop now. */
     public static QuorumVerdict lose(Voters now, int stopping) {
         if (!now.hasQuorum()) {
             return noQuorum(now);
         }
-        var later = new Voters(now.started(), now.unstarted(), now.healthy() - stopping);
-        var arithmetic = "%s. Afterwards %s".formatted(now, Voters.are(later.healthy()));
+        var later = new Voters(now.started(), now.unstarted(), now.voting() - stopping);
+        var arithmetic = "%s. Afterwards %s".formatted(now, Voters.are(later.voting()));
         return later.hasQuorum()
                 ? new Allowed(
                         arithmetic + ".",
@@ -128,6 +133,6 @@ public final class QuorumGuard {
     private static QuorumVerdict noQuorum(Voters now) {
         return new Refused(
                 now + ": the quorum is lost, nothing can be committed.",
-                "bring members back until %s healthy".formatted(Voters.are(now.quorum())));
+                "bring members back until %s voting".formatted(Voters.are(now.quorum())));
     }
 }

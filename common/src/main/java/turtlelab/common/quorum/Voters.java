@@ -6,12 +6,12 @@ package turtlelab.common.quorum;
  *
  * @param started those that have run and published their names
  * @param unstarted those that were added and have never been seen
- * @param healthy those that answered the probe and agree on a leader
+ * @param voting those that answered the probe and agree on a leader
  */
-public record Voters(int started, int unstarted, int healthy) {
+public record Voters(int started, int unstarted, int voting) {
     public Voters {
-        if (started < 0 || unstarted < 0 || healthy < 0 || healthy > started + unstarted) {
-            throw new IllegalArgumentException("%d started, %d not, %d healthy".formatted(started, unstarted, healthy));
+        if (started < 0 || unstarted < 0 || voting < 0 || voting > started + unstarted) {
+            throw new IllegalArgumentException("%d started, %d not, %d voting".formatted(started, unstarted, voting));
         }
     }
 
@@ -26,7 +26,7 @@ public record Voters(int started, int unstarted, int healthy) {
     }
 
     public int down() {
-        return count() - healthy;
+        return count() - voting;
     }
 
     /** The size of a majority. */
@@ -39,32 +39,32 @@ public record Voters(int started, int unstarted, int healthy) {
         return voters / 2 + 1;
     }
 
-    /** Whether enough voters are healthy to commit writes. */
+    /** Whether enough voters are voting to commit writes. */
     public boolean hasQuorum() {
-        return healthy >= quorum();
+        return voting >= quorum();
     }
 
     /** How many more may fail before writes stop; 0 when they have stopped already. */
     public int tolerance() {
-        return Math.max(0, healthy - quorum());
+        return Math.max(0, voting - quorum());
     }
 
     /** With one more that may never start. */
     Voters withNewcomer() {
-        return new Voters(started, unstarted + 1, healthy);
+        return new Voters(started, unstarted + 1, voting);
     }
 
     /** Without one that is up, or without one that is down. */
     Voters without(boolean up) {
         var rest = Math.max(0, started - 1);
         return new Voters(
-                rest, started == 0 ? unstarted - 1 : unstarted, Math.min(up ? healthy - 1 : healthy, count() - 1));
+                rest, started == 0 ? unstarted - 1 : unstarted, Math.min(up ? voting - 1 : voting, count() - 1));
     }
 
-    /** Such as {@code 3 voters need 2 for a quorum; 2 are healthy}. */
+    /** Such as {@code 3 voters need 2 for a quorum; 2 are voting}. */
     @Override
     public String toString() {
-        return "%s for a quorum; %s healthy".formatted(need(), are(healthy));
+        return "%s for a quorum; %s voting".formatted(need(), are(voting));
     }
 
     private String need() {

@@ -103,9 +103,9 @@ class QuorumGuardTest {
     @Test
     void theArithmeticIsReported() {
         assertThat(QuorumGuard.addVoter(Voters.of(3, 1)).arithmetic())
-                .isEqualTo("3 voters need 2 for a quorum; 2 are healthy."
-                        + " With the newcomer 4 voters need 3; if it never starts 2 are healthy.");
-        assertThat(new Voters(2, 1, 2)).hasToString("3 voters (1 never started) need 2 for a quorum; 2 are healthy");
+                .isEqualTo("3 voters need 2 for a quorum; 2 are voting."
+                        + " With the newcomer 4 voters need 3; if it never starts 2 are voting.");
+        assertThat(new Voters(2, 1, 2)).hasToString("3 voters (1 never started) need 2 for a quorum; 2 are voting");
     }
 
     @Test

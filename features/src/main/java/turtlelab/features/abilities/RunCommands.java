@@ -14,6 +14,7 @@ import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
 import turtlelab.common.base.UserLocale;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.local.ProcSockets;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.ScenarioLabHolder;
@@ -22,7 +23,6 @@ import turtlelab.features.process.ProcessGroup;
 import turtlelab.features.process.ProcessOutput;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.preflight.ProcSockets;
 import turtlelab.labctl.provider.ClientVariables;
 
 /** The Screenplay ability to run shell commands that are connected to the scenario's lab. */

@@ -3,6 +3,7 @@ package turtlelab.features.lab;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.provider.LabProvider;
 
 /** The user's running lab, which is neither started nor removed. */
@@ -21,12 +22,16 @@ public record RunningSite(LiveLab live) implements LabSite {
     @Override
     public void start() throws InterruptedException {
         var status = LabProvider.of(live).settle();
-        status.requireOneCluster();
+        LabDiagnosis.requireOneCluster(live, status);
         for (var report : status.reports()) {
             if (!report.isHealthy()) {
                 throw LabException.unhealthy("%s of the running lab is not healthy (%s): see `labctl status`"
                         .formatted(report.node().name(), report.reason()));
             }
+        }
+        if (!status.isHealthy()) {
+            throw LabException.unhealthy(
+                    LabProvider.of(live).diagnose(status).explain("the running lab is not healthy"));
         }
     }
 

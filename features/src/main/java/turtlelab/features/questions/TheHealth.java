@@ -28,7 +28,7 @@ public final class TheHealth {
                 : report.health();
     }
 
-    /** The nodes that are not healthy, and whether they form separate clusters. */
+    /** The nodes and other members that are not healthy, and whether they form separate clusters. */
     public static Question<List<String>> unhealthyNodes() {
         return Question.about("the turtles that are not healthy").answeredBy(TheHealth::problems);
     }
@@ -36,12 +36,13 @@ public final class TheHealth {
     private static List<String> problems(Actor actor) {
         var status = Waits.get(RunTheLab.as(actor).lab()::probe);
         var problems = new ArrayList<String>();
-        status.split().ifPresent(it -> problems.add(it.toString()));
+        status.split().ifPresent(it -> problems.add(it.cause()));
         for (var report : status.reports()) {
             if (!report.isHealthy()) {
                 problems.add(report.node().name() + ": " + report.reason());
             }
         }
+        status.otherMembers().forEach(it -> it.problem().ifPresent(problems::add));
         return problems;
     }
 }

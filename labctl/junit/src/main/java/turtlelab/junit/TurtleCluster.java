@@ -36,7 +36,7 @@ import org.opentest4j.TestAbortedException;
  */
 public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
-    private static final Pattern NAME_OR_ROLE = Pattern.compile("\"(name|role)\"\\s*:\\s*\"([^\"]*)\"");
+    private static final Pattern LEADER = Pattern.compile("\"leaderName\"\\s*:\\s*\"([^\"]+)\"");
     private static final Pattern ENDPOINTS = Pattern.compile("\"ETCDCTL_ENDPOINTS\":\"([^\"]*)\"");
 
     private final List<String> arguments;
@@ -98,13 +98,9 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
     /** The name of the node that leads now. It throws if there is none, as during an election. */
     public String leader() {
         var status = lab().run(List.of("status", "--json")).output();
-        var name = "";
-        for (var field = NAME_OR_ROLE.matcher(status); field.find(); ) {
-            if (field.group(1).equals("name")) {
-                name = field.group(2);
-            } else if (field.group(2).equals("leader")) {
-                return name;
-            }
+        var leader = LEADER.matcher(status);
+        if (leader.find()) {
+            return leader.group(1);
         }
         throw new IllegalStateException("the cluster has no leader: " + status);
     }

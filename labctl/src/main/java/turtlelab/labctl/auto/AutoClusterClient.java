@@ -5,12 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.common.base.Clock;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
-import turtlelab.common.client.LivenessProbe;
 import turtlelab.common.client.MembershipStatus;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.membership.auto.AutoClusterKeys;
@@ -55,7 +53,7 @@ public final class AutoClusterClient {
     public Snapshot snapshot() throws InterruptedException {
         return execute(() -> {
             var stored = stored();
-            var status = MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
+            var status = MembershipStatus.of(cluster);
             var decision = stored.stream()
                     .filter(it -> it.key().equals(AutoClusterKeys.NOW))
                     .findFirst()

@@ -38,9 +38,10 @@ public final class CheckRun {
     }
 
     /** Keeps a begun recording going, and completes it. An interrupt ends the load early. */
-    public void run(Optional<LiveLab> lab, FaultScript script, Options options) throws InterruptedException {
+    public void run(CheckTarget target, FaultScript script, Options options) throws InterruptedException {
+        var lab = target.lab();
         if (lab.isPresent()) {
-            try (var monitor = new NodeMonitor(lab.get(), recorder, output);
+            try (var monitor = new NodeMonitor(lab.get(), target.urls().keySet(), recorder, output);
                     var _ = new FaultListener(lab.get(), it -> recordFault(it, monitor))) {
                 loadAndCatchUp(() -> runScript(lab.get(), script, options), options);
             }
@@ -49,6 +50,10 @@ public final class CheckRun {
         }
         var _ = Thread.interrupted(); // a late Ctrl-C must not cost the verdict
         recorder.end();
+        if (recorder.stalledTime().isPositive()) {
+            output.accept("This host stalled for %d ms, which no time limit counts."
+                    .formatted(recorder.stalledTime().toMillis()));
+        }
     }
 
     private interface Phase {

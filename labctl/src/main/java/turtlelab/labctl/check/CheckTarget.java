@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.client.GrpcCheckClient;
@@ -17,11 +18,14 @@ import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabDescription;
+import turtlelab.labctl.lab.status.MemberReport;
+import turtlelab.labctl.provider.LabProvider;
 
 /**
  * The cluster to check.
@@ -34,11 +38,34 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
     private static final int MAX_MEMBERS = 15;
     private static final long DEFAULT_ELECTION_MILLIS = 1000;
 
-    public static CheckTarget of(LiveLab lab) {
+    /**
+     * The voters among the lab's nodes. A removed node has no data to compare, and a learner serves no client.
+     *
+     * @throws LabException if no node runs, or another cluster could get the requests
+     */
+    public static CheckTarget of(LiveLab lab) throws InterruptedException {
+        var provider = LabProvider.of(lab);
+        provider.requireOwnEndpoints();
+        var status = provider.settle();
+        // A machine of another lab may have the address of one that is down.
+        boolean hasStranger = status.reports().stream()
+                .anyMatch(it -> it.hasLostMachine()
+                        && lab.client(it.node()).status().toOptional().isPresent());
+        if (!status.hasRunningNode() || hasStranger) {
+            throw LabException.refused(provider.diagnose(status).explain("the lab cannot be checked"));
+        }
         var urls = new LinkedHashMap<String, URI>();
-        lab.spec().nodes().forEach(node -> urls.put(node.name(), URI.create(lab.endpoint(node))));
+        for (var report : status.memberNodes()) {
+            if (status.member(report.node()).map(MemberReport::isVoter).orElse(true)) {
+                urls.put(report.node().name(), URI.create(lab.endpoint(report.node())));
+            }
+        }
+        var others = status.otherMembers().isEmpty()
+                ? ""
+                : "; not checked: member "
+                        + status.otherMembers().stream().map(MemberReport::name).collect(Collectors.joining(", "));
         return new CheckTarget(
-                "A lab of %d, %s".formatted(urls.size(), LabDescription.of(lab)),
+                "A lab of %d, %s%s".formatted(urls.size(), LabDescription.of(lab), others),
                 urls,
                 Optional.of(lab),
                 lab.tls(CertSubject.ROOT));

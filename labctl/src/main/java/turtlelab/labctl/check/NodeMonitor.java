@@ -15,6 +15,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A poller that records when a lab's nodes stop, start and crash, until closed. Thread-safe. */
@@ -30,6 +31,9 @@ final class NodeMonitor implements AutoCloseable {
     /** The nodes that a fatal fault has hit since the last poll. */
     private final Set<String> hit = ConcurrentHashMap.newKeySet();
 
+    /** The nodes whose log labctl does not have, so that it cannot tell a crash from a stop. */
+    private final Set<String> startedByHand = ConcurrentHashMap.newKeySet();
+
     private record Reporter(String node, HistoryRecorder recorder, Consumer<String> output)
             implements NodeExitTracker.Listener {
         @Override
@@ -44,9 +48,10 @@ final class NodeMonitor implements AutoCloseable {
         }
     }
 
-    NodeMonitor(LiveLab lab, HistoryRecorder recorder, Consumer<String> output) {
+    NodeMonitor(LiveLab lab, Set<String> names, HistoryRecorder recorder, Consumer<String> output) {
         this.lab = lab;
-        for (var node : lab.spec().nodes()) {
+        for (var name : names) {
+            var node = lab.spec().node(name);
             var log = new NodeLogReader(() -> tail(node));
             var reporter = new Reporter(node.name(), recorder, output);
             trackers.put(node, new NodeExitTracker(pid(node), log, reporter));
@@ -65,7 +70,7 @@ final class NodeMonitor implements AutoCloseable {
         trackers.forEach((node, tracker) -> {
             long pid = pid(node); // first: a fault is listed before it ends the process
             var faults = new FaultStore(lab.faultDaemon()).read().faults();
-            if (hit.remove(node.name())) {
+            if (hit.remove(node.name()) || startedByHand.contains(node.name())) {
                 tracker.expectExit();
             }
             tracker.poll(pid, faults.stream().anyMatch(it -> it.mayTerminate(node.name())));
@@ -75,7 +80,11 @@ final class NodeMonitor implements AutoCloseable {
     /** A machine that cannot be reached runs no node that clients could use. */
     private long pid(NodeSpec node) {
         try {
-            return lab.process(node).map(NodeProcess::pid).orElse(NodeExitTracker.NONE);
+            var owner = EndpointOwner.of(lab, node);
+            if (owner instanceof EndpointOwner.StartedByHand) {
+                startedByHand.add(node.name());
+            }
+            return owner.process().map(NodeProcess::pid).orElse(NodeExitTracker.NONE);
         } catch (LabException _) {
             hit.add(node.name());
             return NodeExitTracker.NONE;

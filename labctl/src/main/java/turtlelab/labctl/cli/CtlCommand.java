@@ -39,7 +39,8 @@ import turtlelab.labctl.provider.LabProvider;
         name = CtlCommand.NAME,
         header = "Run etcdctl commands on the lab: `labctl ctl member list`.",
         description = {
-            "Without --endpoints or ETCDCTL_ENDPOINTS it connects to the current lab.",
+            "Without --endpoints or ETCDCTL_ENDPOINTS it connects to the current lab,"
+                    + " and refuses if another program answers there.",
             "In a TLS lab it presents root's certificate, unless another is given.",
             "`snapshot save` then uses its leader.",
             "A seat overrides ETCDCTL_ENDPOINTS.",
@@ -64,6 +65,9 @@ final class CtlCommand {
             Set.of(ENDPOINTS, "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS", "ETCDCTL_DISCOVERY_SRV");
     private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers", "discovery-srv");
 
+    private static final Set<String> OFFLINE =
+            Set.of("v3 help", "v3 version", "v3 snapshot status", "v3 snapshot restore");
+
     /** In lab time; longer than a node's own request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -82,11 +86,17 @@ final class CtlCommand {
         if (session.seat().isPresent()) {
             env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
         }
-        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints(args, env)) {
+        var line = parse(args, env);
+        boolean namesEndpoints = line.filter(it -> ENDPOINT_FLAGS.stream().anyMatch(it.flags()::has))
+                .isPresent();
+        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints) {
             return env;
         }
-        LabFinder.findIn(session)
-                .map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
+        var lab = LabFinder.findIn(session);
+        if (lab.isPresent() && line.filter(it -> OFFLINE.contains(it.command())).isEmpty()) {
+            LabProvider.of(lab.get()).requireOwnEndpoints();
+        }
+        lab.map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
                 .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
                 .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
         return env;
@@ -151,7 +161,7 @@ final class CtlCommand {
         return LabFolder.beside(session.labFile(), session.seat());
     }
 
-    private static boolean namesEndpoints(List<String> args, Map<String, String> environment) {
+    private static Optional<EtcdctlLine> parse(List<String> args, Map<String, String> environment) {
         // What follows `watch --` belongs to another program.
         var own = new ArrayList<>(
                 EtcdctlMain.calls(args, V3Subcommand.WATCH)
@@ -161,10 +171,9 @@ final class CtlCommand {
             own.removeIf(MemberAddGuard.FORCE::equals);
         }
         try {
-            return ENDPOINT_FLAGS.stream()
-                    .anyMatch(EtcdctlLine.parse(own, environment).flags()::has);
+            return Optional.of(EtcdctlLine.parse(own, environment));
         } catch (GoFlagException | CtlException _) {
-            return false; // the client reports the mistake
+            return Optional.empty(); // the client reports the mistake
         }
     }
 }

@@ -7,6 +7,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
 import turtlelab.common.client.ClientConfig;
@@ -27,9 +28,16 @@ public final class NodeClient {
     private static final int OK = 200;
 
     private final GatewayCluster gateway;
+    private final BooleanSupplier isDisplaced;
 
     /** A client of the configuration's only endpoint. */
     public NodeClient(ClientConfig config) {
+        this(config, () -> false);
+    }
+
+    /** A client that first asks whether another program has taken that endpoint, and then sends nothing. */
+    public NodeClient(ClientConfig config, BooleanSupplier isDisplaced) {
+        this.isDisplaced = isDisplaced;
         this.gateway = new GatewayCluster(config).atMostOnce();
     }
 
@@ -121,9 +129,18 @@ public final class NodeClient {
                 if (!e.isDenied()) {
                     throw e;
                 }
-                return NodeStatus.ofDebugVars(getJson("/debug/vars"));
+                return complete(NodeStatus.ofDebugVars(getJson("/debug/vars")));
             }
         });
+    }
+
+    /** etcd tells its version, alarms and revision only to a user, who can log in once there is a leader. */
+    private NodeStatus complete(NodeStatus partial) {
+        boolean canLogIn =
+                partial.knowsALeader() && gateway.config().credentials().login().isPresent();
+        return partial.version().isEmpty() && canLogIn
+                ? attempt(gateway::status).toOptional().orElse(partial)
+                : partial;
     }
 
     /** A login needs a quorum, and the status must be available without one. */
@@ -198,6 +215,9 @@ public final class NodeClient {
     }
 
     private <T> NodeResult<T> attempt(Call<T> call) {
+        if (isDisplaced.getAsBoolean()) {
+            return new NodeResult.Failure<>("another program answers at " + url() + ": see `labctl doctor`");
+        }
         try {
             return new NodeResult.Success<>(call.run());
         } catch (IOException | GatewayException e) {

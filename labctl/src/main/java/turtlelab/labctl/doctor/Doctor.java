@@ -1,6 +1,7 @@
 package turtlelab.labctl.doctor;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,9 +29,18 @@ public record Doctor(LiveLab lab, Map<String, String> environment) {
                 new DnsChecks(lab)::findings);
     }
 
-    /** A finding as text, with its fix on a second line. */
-    public static String format(Diagnostic finding) {
-        var line = "%-8s %s".formatted(finding.level(), finding.what());
-        return finding.fix().isEmpty() ? line : "%s%n         fix: %s".formatted(line, finding.fix());
+    /** The findings as lines. A fix that consecutive findings share is printed once, after the last. */
+    public static List<String> format(List<Diagnostic> findings) {
+        var lines = new ArrayList<String>();
+        for (int i = 0; i < findings.size(); i++) {
+            var finding = findings.get(i);
+            lines.add("%-8s %s".formatted(finding.level(), finding.what()));
+            boolean sharesFix =
+                    i + 1 < findings.size() && findings.get(i + 1).fix().equals(finding.fix());
+            if (!sharesFix && !finding.fix().isEmpty()) {
+                lines.add("         fix: " + finding.fix());
+            }
+        }
+        return lines;
     }
 }

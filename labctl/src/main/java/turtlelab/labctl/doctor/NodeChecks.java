@@ -2,13 +2,12 @@ package turtlelab.labctl.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
-import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 
@@ -28,9 +27,7 @@ record NodeChecks(LiveLab lab) {
         var findings = new ArrayList<>(addressCheck.findings(idle));
         findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
         if (lab.folder().recorded().isPresent()) {
-            var status = probe();
-            status.reports().stream().map(NodeChecks::health).forEach(findings::add);
-            status.split().ifPresent(it -> findings.add(Diagnostic.problem(it.cause(), it.repair())));
+            findings.addAll(examineCluster());
         } else {
             findings.add(Diagnostic.note("no lab exists", "labctl up"));
         }
@@ -38,34 +35,23 @@ record NodeChecks(LiveLab lab) {
     }
 
     private boolean isIdle(NodeSpec node) {
-        return lab.process(node).isEmpty();
+        return EndpointOwner.of(lab, node).process().isEmpty();
     }
 
-    private LabStatus probe() {
+    private List<Diagnostic> examineCluster() {
+        var provider = LabProvider.of(lab);
         try {
-            return LabProvider.of(lab).probe();
+            var status = provider.examine();
+            var findings = new ArrayList<Diagnostic>();
+            status.reports().stream()
+                    .filter(NodeReport::isHealthy)
+                    .forEach(it -> findings.add(Diagnostic.ok(it.node().name() + ": healthy")));
+            var diagnosis = provider.diagnose(status);
+            diagnosis.findings().forEach(it -> findings.add(new Diagnostic(it.level(), it.what(), diagnosis.fix())));
+            return findings;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new LabStatus(List.of(), Optional.empty());
+            return List.of(Diagnostic.problem("the check of the nodes was interrupted", "run `labctl doctor` again"));
         }
-    }
-
-    private static Diagnostic health(NodeReport report) {
-        var node = report.node();
-        var what = "%s: %s".formatted(node.name(), report.health());
-        if (report.hasFailed()) {
-            return Diagnostic.problem(what + ", " + report.reason(), report.failureFix());
-        }
-        return switch (report.health()) {
-            case HEALTHY -> Diagnostic.ok(what);
-            case STOPPED -> Diagnostic.note(what, "labctl start %s, or labctl up".formatted(node.name()));
-            case PAUSED -> Diagnostic.note(what, "labctl resume " + node.name());
-            case UNPROVISIONED -> Diagnostic.note(what, "labctl up");
-            case CORRUPT, REMOVED -> Diagnostic.problem(what, "labctl replace " + node.name());
-            case UNHEALTHY, UNREACHABLE ->
-                Diagnostic.problem(
-                        what + ", " + report.reason(),
-                        "look at `labctl status` and `labctl logs %s`".formatted(node.name()));
-        };
     }
 }

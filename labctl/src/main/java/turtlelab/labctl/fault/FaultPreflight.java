@@ -17,8 +17,8 @@ import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
 
 /**
  * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum
@@ -39,12 +39,13 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         var running = running(status);
         var leader = status.leader().orElseThrow().node().name();
         var affected = active.nodes(_ -> true);
-        var membership = LabMembership.fetch(lab, lab.spec().node(leader));
+
         var named = spec.groups().stream().flatMap(List::stream).toList();
-        Predicate<String> member =
-                name -> membership.map(it -> it.has(lab.spec().node(name))).orElse(true);
-        Predicate<String> voter =
-                name -> membership.map(it -> it.isVoter(lab.spec().node(name))).orElse(true);
+        Predicate<String> member = name -> status.members().isEmpty()
+                || status.member(lab.spec().node(name)).isPresent();
+        Predicate<String> voter = name -> status.member(lab.spec().node(name))
+                .filter(MemberReport::isVoter)
+                .isPresent();
         return new TargetResolver(
                 names.filter(member.or(named::contains))
                         .sorted(Comparator.comparing((String it) -> !it.equals(leader))

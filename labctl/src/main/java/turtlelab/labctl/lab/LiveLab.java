@@ -27,6 +27,7 @@ import turtlelab.drivers.exec.LogOffset;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.NodeCertificates;
@@ -266,6 +267,12 @@ public final class LiveLab {
         folder.record(spec);
     }
 
+    /** Whether the node has the data of a member. */
+    public boolean hasWal(NodeSpec node) {
+        var wal = driver.location(node).data().resolve("member/wal").toString();
+        return driver.shell(node).run(ShellCommand.of("test", "-e", wal)).succeeded();
+    }
+
     /** Reads the node's settings file. */
     public NodeConf conf(NodeSpec node) {
         var file = driver.location(node).conf().toString();
@@ -327,7 +334,7 @@ public final class LiveLab {
      * Deletes the node's data and settings, as on a new machine. Its daemon must have been stopped.
      */
     public void wipe(NodeSpec node) {
-        if (process(node).isPresent()) {
+        if (EndpointOwner.of(this, node).process().isPresent()) {
             throw LabException.refused(node.name() + " is running: stop it first");
         }
         var location = driver.location(node);
@@ -357,8 +364,14 @@ public final class LiveLab {
         return String.join(",", spec.nodes().stream().map(this::endpoint).toList());
     }
 
+    /** A client of the node, whose requests fail unsent while another program has its address. */
     public NodeClient client(NodeSpec node) {
-        return new NodeClient(clientConfig(List.of(node)));
+        return new NodeClient(clientConfig(List.of(node)), () -> isDisplaced(node));
+    }
+
+    /** Whether another program has the address of a local process. This is cheap enough for every request. */
+    public boolean isDisplaced(NodeSpec node) {
+        return driver instanceof LocalDriver && EndpointOwner.of(this, node) instanceof EndpointOwner.Foreign;
     }
 
     /** Streams the last lines of the node's log to the consumer. */

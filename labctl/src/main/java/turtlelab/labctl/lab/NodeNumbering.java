@@ -24,6 +24,16 @@ public final class NodeNumbering {
         return named(nextName(nodes), nodes);
     }
 
+    /** The same with the first following name that no node has. */
+    public static NodeSpec nextUnused(List<NodeSpec> nodes) {
+        var taken = nodes.stream().map(NodeSpec::name).toList();
+        var name = nextName(nodes);
+        while (taken.contains(name)) {
+            name = nameAfter(name, nodes.size());
+        }
+        return named(name, nodes);
+    }
+
     /** A node of this name on the addresses after those of the last one. */
     public static NodeSpec named(String name, List<NodeSpec> nodes) {
         return new NodeSpec(name, nextAddress(nodes, NodeSpec::local), nextAddress(nodes, NodeSpec::vm));

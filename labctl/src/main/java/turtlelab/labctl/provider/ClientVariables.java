@@ -57,6 +57,7 @@ public final class ClientVariables {
 
     /** Shell exports that connect etcdctl to the lab with this certificate. */
     public static List<String> exports(LiveLab lab, CertSubject subject) {
+        LabProvider.of(lab).requireOwnEndpoints();
         var files = lab.authority().files(subject);
         return List.of(
                 export(ENDPOINTS, lab.endpoints()),

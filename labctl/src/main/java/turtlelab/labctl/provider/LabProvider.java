@@ -2,17 +2,24 @@ package turtlelab.labctl.provider;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.fault.FaultDiagnosis;
 import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.AddNodeAction;
@@ -25,7 +32,10 @@ import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabDiagnosis;
+import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
@@ -36,6 +46,9 @@ import turtlelab.labctl.render.ProgressReporter;
  * a failed one throws a {@link LabException} that names the fix. Used by one thread at a time.
  */
 public final class LabProvider {
+
+    /** Enough to start the nodes, when a fault is known to keep one of them unhealthy. */
+    private static final Duration DIVIDED_TIMEOUT = Duration.ofSeconds(10);
 
     private final LiveLab lab;
     private final ProgressReporter progress;
@@ -84,13 +97,23 @@ public final class LabProvider {
 
     /** Creates and starts what is missing, and returns once the nodes form one healthy cluster. */
     public void create(RelayMode relay) throws InterruptedException {
-        new UpAction(lab, progress, timeout).run(relay);
+        var listed = new FaultStore(lab.faultDaemon()).effective().faults();
+        boolean isFutile = new FaultDiagnosis(lab, listed).dividesNodes() && timeout.compareTo(DIVIDED_TIMEOUT) > 0;
+        try {
+            new UpAction(lab, progress, isFutile ? DIVIDED_TIMEOUT : timeout).run(relay);
+        } catch (HealthWaiter.TimeoutException e) {
+            throw explain(e);
+        }
         requireOneCluster();
     }
 
     /** Starts these nodes, and waits until they are healthy or known to lack a quorum. */
     public void start(List<NodeSpec> nodes) throws InterruptedException {
-        startNodes(nodes);
+        try {
+            startNodes(nodes);
+        } catch (HealthWaiter.TimeoutException e) {
+            throw explain(e);
+        }
         requireOneCluster();
     }
 
@@ -105,18 +128,21 @@ public final class LabProvider {
     }
 
     /**
-     * Grows the cluster by a node of this name.
+     * Grows the cluster by one node, or continues an interrupted add.
      *
+     * @param name empty to let labctl choose
      * @param asLearner whether it votes only after it has caught up
      * @param startDelay the time between adding the member and starting it
      */
     public NodeSpec add(String name, boolean asLearner, Duration startDelay) throws InterruptedException {
-        return new AddNodeAction(lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout)).run(name);
+        return new AddNodeAction(
+                        lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout), this::diagnose)
+                .run(name);
     }
 
-    /** Deletes the node's data, and makes it a new member of the cluster. */
-    public void replace(NodeSpec node) throws InterruptedException {
-        new ReplaceAction(lab, progress, timeout).run(node);
+    /** Deletes the data of these nodes, and makes them new members of the cluster. */
+    public void replace(List<NodeSpec> nodes) throws InterruptedException {
+        new ReplaceAction(lab, progress, timeout).run(nodes);
     }
 
     /** Gives one stopped node a copy of a restored data dir, and keeps its old data. */
@@ -149,7 +175,7 @@ public final class LabProvider {
         return probe.probe();
     }
 
-    /** The same with the reports of only these nodes. */
+    /** The same with that read at only these nodes. */
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
         return probe.probe(nodes);
     }
@@ -177,6 +203,39 @@ public final class LabProvider {
     /** The same with another limit for the wait. */
     public LabStatus settle(Duration limit) throws InterruptedException {
         return probe.settle(limit);
+    }
+
+    /** Takes a snapshot for a verdict, after waiting a few seconds for nodes that may be about to find their leader. */
+    public LabStatus examine() throws InterruptedException {
+        return probe.examine();
+    }
+
+    /** What is wrong in this snapshot, and the next step of the repair. */
+    public LabDiagnosis diagnose(LabStatus status) {
+        boolean canAsk = status.reports().stream().noneMatch(NodeReport::hasLostMachine);
+        return new FaultDiagnosis(lab, canAsk ? faults.active() : List.of()).diagnose(status);
+    }
+
+    /**
+     * Throws a {@link LabException} if another program answers at an endpoint on this host. It must precede every use of
+     * the lab's endpoints that does not go through a snapshot.
+     */
+    public void requireOwnEndpoints() {
+        for (var node : lab.spec().nodes()) {
+            if (lab.hasLocalFiles(node) && EndpointOwner.of(lab, node) instanceof EndpointOwner.Foreign(var address)) {
+                var port = new PortCheck(node.name(), address.getHostString(), address.getPort()).check("");
+                throw LabException.refused(new LabDiagnosis(List.of(port), port.fix())
+                        .explain("nothing was sent, since another program answers at an address of this lab"));
+            }
+        }
+    }
+
+    /** The member list of one node, with the lab's node for each member. The view polls it between its snapshots. */
+    public SequencedMap<RemoteMember, Optional<NodeSpec>> fetchMembers(NodeSpec source) {
+        var members = new LinkedHashMap<RemoteMember, Optional<NodeSpec>>();
+        LabMembership.fetch(lab, source)
+                .ifPresent(list -> list.members().forEach(it -> members.put(it, list.nodeOf(it))));
+        return members;
     }
 
     /** The number of clusters that the running nodes of this snapshot form. */
@@ -239,6 +298,13 @@ public final class LabProvider {
     }
 
     private void requireOneCluster() throws InterruptedException {
-        probe.probeRoles().requireOneCluster();
+        LabDiagnosis.requireOneCluster(lab, probe.probeRoles());
+    }
+
+    private LabException explain(HealthWaiter.TimeoutException failure) throws InterruptedException {
+        return new LabException(
+                failure.kind(),
+                diagnose(probe.probe()).explain(failure.getMessage() + System.lineSeparator() + "The state of the lab"),
+                failure);
     }
 }

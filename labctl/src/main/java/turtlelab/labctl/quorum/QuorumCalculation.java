@@ -77,7 +77,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
 
         QuorumVerdict addVoter() {
             var verdict = QuorumGuard.addVoter(now);
-            now = new Voters(now.started() + 1, now.unstarted(), now.healthy() + 1);
+            now = new Voters(now.started() + 1, now.unstarted(), now.voting() + 1);
             return verdict;
         }
 
@@ -85,7 +85,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
         QuorumVerdict addLearner() {
             var verdict = QuorumGuard.addLearner(now, 0);
             var promoted = QuorumGuard.promote(now);
-            now = new Voters(now.started() + 1, now.unstarted(), now.healthy() + 1);
+            now = new Voters(now.started() + 1, now.unstarted(), now.voting() + 1);
             return verdict.allowed() ? promoted : verdict;
         }
 
@@ -93,13 +93,13 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
             var verdict = now.down() == 0
                     ? new QuorumVerdict.Refused(now + ": no member is down.", "remove a live one")
                     : QuorumGuard.remove(now, false);
-            now = verdict.allowed() ? afterRemoval(now.healthy()) : now;
+            now = verdict.allowed() ? afterRemoval(now.voting()) : now;
             return verdict;
         }
 
         QuorumVerdict removeLiving() {
             var verdict = QuorumGuard.remove(now, true);
-            now = verdict.allowed() ? afterRemoval(now.healthy() - 1) : now;
+            now = verdict.allowed() ? afterRemoval(now.voting() - 1) : now;
             return verdict;
         }
 

@@ -1,23 +1,20 @@
 package turtlelab.labctl.quorum;
 
 import java.util.List;
-import java.util.function.Predicate;
-import turtlelab.common.client.MembershipStatus;
-import turtlelab.common.client.MembershipStatus.Probed;
-import turtlelab.common.client.RemoteMember;
+import java.util.Optional;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
 
 /** A what-if analysis that applies the quorum guard to the current state of a live cluster. */
-public record QuorumWhatIf(MembershipStatus cluster) {
+public record QuorumWhatIf(LabStatus cluster) {
 
     /** The effect of stopping these members' daemons now. */
     public QuorumVerdict stopping(List<String> names) {
         var stopping = names.stream().map(this::find).distinct().toList();
-        var voting = stopping.stream()
-                .filter(status -> status.health().alive() && !status.member().learner())
-                .count();
+        var voting = stopping.stream().filter(cluster::isVoting).count();
         return QuorumGuard.lose(cluster.voters(), (int) voting);
     }
 
@@ -25,31 +22,26 @@ public record QuorumWhatIf(MembershipStatus cluster) {
     public QuorumVerdict removing(String name) {
         var status = find(name);
         return status.member().learner()
-                ? new QuorumVerdict.Allowed(name + " is a learner: it has no vote.", java.util.Optional.empty())
-                : QuorumGuard.remove(cluster.voters(), !status.health().dead());
+                ? new QuorumVerdict.Allowed(name + " is a learner: it has no vote.", Optional.empty())
+                : QuorumGuard.remove(cluster.voters(), cluster.isVoting(status));
     }
 
     /** The effect of adding a member that may never start. */
     public QuorumVerdict adding(boolean asLearner) {
-        return asLearner
-                ? QuorumGuard.addLearner(cluster.voters(), cluster.learners())
-                : QuorumGuard.addVoter(cluster.voters());
+        return QuorumGuard.add(cluster.voters(), cluster.learnerCount(), asLearner);
     }
 
-    private Probed find(String name) {
-        Predicate<RemoteMember> matches =
-                member -> member.name().equals(name) || member.hex().equals(name);
+    private MemberReport find(String name) {
+
         return cluster.members().stream()
-                .filter(status -> matches.test(status.member()))
+                .filter(status ->
+                        status.name().equals(name) || status.member().hex().equals(name))
                 .findFirst()
                 .orElseThrow(() -> unknown(name));
     }
 
     private LabException unknown(String name) {
-        var known = cluster.members().stream()
-                .map(status -> status.member().displayName())
-                .sorted()
-                .toList();
+        var known = cluster.members().stream().map(MemberReport::name).sorted().toList();
         return LabException.invalid(
                 "the cluster has no member '%s'; its members are %s".formatted(name, String.join(", ", known)));
     }

@@ -38,7 +38,7 @@ class ReconcilePlanTest {
                         "1 of 3 members; h2 is next",
                         1,
                         3,
-                        "1 voter needs 1 for a quorum; 1 is healthy."
+                        "1 voter needs 1 for a quorum; 1 is voting."
                                 + " A learner does not vote, so the quorum is unchanged."));
     }
 

@@ -35,11 +35,12 @@ public final class Checker {
     private final LeaseModel leases = new LeaseModel(model);
     private final KeepAliveChecker keepAlives = new KeepAliveChecker();
     private final RevisionClock clock = new RevisionClock();
-    private final FaultFreePeriods periods = new FaultFreePeriods();
+    private final HostStalls stalls = new HostStalls();
+    private final FaultFreePeriods periods = new FaultFreePeriods(stalls);
     private final AvailabilityChecker availability = new AvailabilityChecker(periods);
     private final CrashChecker crashes = new CrashChecker();
     private final HashAgreementChecker hashes = new HashAgreementChecker();
-    private final RecoveryTimeChecker recovery = new RecoveryTimeChecker();
+    private final RecoveryTimeChecker recovery = new RecoveryTimeChecker(stalls);
     private HistoryLine.@Nullable Begin begin;
 
     private Checker() {}
@@ -113,6 +114,7 @@ public final class Checker {
             case HistoryLine.Leader leader -> keepAlives.accept(leader);
             case HistoryLine.Resumed _ -> watches.resumed();
             case HistoryLine.Skipped skipped -> watches.accept(skipped, number);
+            case HistoryLine.Stall stall -> stalls.accept(stall);
             case HistoryLine.Crash crash -> crashes.accept(crash, number);
             case HistoryLine.Hash hash -> {
                 hashes.accept(hash, number);

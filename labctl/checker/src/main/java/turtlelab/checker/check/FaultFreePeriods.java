@@ -27,9 +27,14 @@ final class FaultFreePeriods {
     private final NavigableMap<Long, Long> periods = new TreeMap<>();
 
     private final NavigableSet<Long> elections = new TreeSet<>();
+    private final HostStalls stalls;
     private boolean external;
     private boolean open;
     private long tolerance = MIN_TOLERANCE;
+
+    FaultFreePeriods(HostStalls stalls) {
+        this.stalls = stalls;
+    }
 
     void accept(HistoryLine line) {
         switch (line) {
@@ -58,10 +63,14 @@ final class FaultFreePeriods {
         return tolerance;
     }
 
-    /** The start of the period that contains this whole interval. */
+    /** The start of the period that contains this whole interval. A stall begins a new one. */
     OptionalLong containing(long from, long to) {
         var period = periods.floorEntry(from);
-        return period != null && to <= period.getValue() ? OptionalLong.of(period.getKey()) : OptionalLong.empty();
+        long resumed = stalls.lastEnd(to);
+        if (period == null || to > period.getValue() || resumed > from) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(Math.max(period.getKey(), resumed));
     }
 
     /** The length of the longest fault-free part of an interval that has one known leader. */
@@ -71,7 +80,7 @@ final class FaultFreePeriods {
             var period = periods.floorEntry(start);
             long next = Math.min(to, Math.min(after(elections, start), after(periods.navigableKeySet(), start)));
             if (period != null && elections.floor(start) != null) {
-                longest = Math.max(longest, Math.min(next, period.getValue()) - start);
+                longest = Math.max(longest, stalls.runningTime(start, Math.min(next, period.getValue())));
             }
             start = next;
         }

@@ -21,8 +21,13 @@ final class RecoveryTimeChecker {
 
     private final Set<Integer> activeFaults = new HashSet<>();
     private final NavigableMap<Long, HealedPeriod> periods = new TreeMap<>();
+    private final HostStalls stalls;
     private long limit;
     private String abortReason = "";
+
+    RecoveryTimeChecker(HostStalls stalls) {
+        this.stalls = stalls;
+    }
 
     private record Attempt(long at, long until, int line) {
         Attempt orEarlier(Attempt other) {
@@ -74,7 +79,7 @@ final class RecoveryTimeChecker {
             period.write = period.write.orEarlier(attempt);
         } else if (!operation.reply().served()
                 && !operation.request().writes().isEmpty()
-                && attempt.at() - since.getKey() > limit
+                && attempt.at() - Math.max(since.getKey(), stalls.lastEnd(attempt.until())) > limit
                 && attempt.until() <= period.end) {
             period.lateFailure = period.lateFailure.orEarlier(attempt);
         }

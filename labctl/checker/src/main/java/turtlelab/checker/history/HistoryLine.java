@@ -18,6 +18,7 @@ import java.util.List;
     @JsonSubTypes.Type(name = "leader", value = HistoryLine.Leader.class),
     @JsonSubTypes.Type(name = "struck", value = HistoryLine.Injected.class),
     @JsonSubTypes.Type(name = "healed", value = HistoryLine.Healed.class),
+    @JsonSubTypes.Type(name = "stalled", value = HistoryLine.Stall.class),
     @JsonSubTypes.Type(name = "hash", value = HistoryLine.Hash.class),
     @JsonSubTypes.Type(name = "end", value = HistoryLine.End.class)
 })
@@ -46,6 +47,9 @@ public sealed interface HistoryLine {
             List<String> versions)
             implements HistoryLine {
         public static final int FORMAT = 2;
+
+        /** What the title has before the name of an injected anomaly. */
+        public static final String ANOMALY_MARK = "; anomaly injected on the client side: ";
 
         public Begin {
             external |= format == 1 && title.startsWith("The cluster at "); // it had no such field
@@ -138,6 +142,9 @@ public sealed interface HistoryLine {
             return "fault %d is healed".formatted(fault);
         }
     }
+
+    /** The recorder did not run in this interval, and probably nothing else on its host did. */
+    record Stall(long at, long until) implements HistoryLine {}
 
     /** A member's KV hash of the history between two revisions. */
     record Hash(String member, long at, long compacted, long revision, long hash) implements HistoryLine {

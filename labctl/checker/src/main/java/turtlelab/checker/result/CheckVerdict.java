@@ -25,7 +25,8 @@ public record CheckVerdict(
 
     /** Kept, broken or unproved. */
     public Validity validity() {
-        return worst() == Validity.UNTRIED || (worst() == Validity.KEPT && faultsIneffective())
+        return worst() == Validity.UNTRIED
+                        || (worst() == Validity.KEPT && (faultsIneffective() || hasInjectedAnomaly()))
                 ? Validity.UNPROVED
                 : worst();
     }
@@ -36,6 +37,9 @@ public record CheckVerdict(
             case BROKEN -> "A guarantee was violated: a correct cluster cannot return these responses.";
             case UNPROVED, UNTRIED -> "No violation was found, but not every guarantee could be checked.";
             case KEPT -> {
+                if (hasInjectedAnomaly()) {
+                    yield "The injected anomaly was not detected. Run for longer, or with another --workload.";
+                }
                 if (faultsIneffective()) {
                     yield "The faults had no effect: no election and no failed request. Try stronger ones.";
                 }
@@ -61,6 +65,10 @@ public record CheckVerdict(
                         .flatMap(it -> it.violations().stream())
                         .anyMatch(it ->
                                 it.kind() == AnomalyKind.DIVERGING_MEMBERS && it.lastLine() <= example.lastLine());
+    }
+
+    private boolean hasInjectedAnomaly() {
+        return timeline.begin().title().contains(HistoryLine.Begin.ANOMALY_MARK);
     }
 
     private boolean faultsIneffective() {

@@ -15,6 +15,7 @@ import turtlelab.checker.history.OpRequest;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.client.Login;
 
 /**
  * A recorder that runs workloads on a cluster from {@link #begin} to {@link #end}. Closing it
@@ -32,6 +33,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final List<CheckClient> members;
     private final Clock time;
     private final HistorySink sink;
+    private final StallRecorder stalls;
     private final WorkloadThreads clients = new WorkloadThreads();
     private final WorkloadThreads observers = new WorkloadThreads();
     private final List<WatchRecorder> watchers = new ArrayList<>();
@@ -57,6 +59,7 @@ public final class HistoryRecorder implements AutoCloseable {
         this.members = members;
         this.time = time;
         this.sink = new HistorySink(history, time, leaseIds.nextLong(1, 1L << 48));
+        this.stalls = new StallRecorder(sink);
     }
 
     public void begin(RecordingPlan plan) throws StartException, InterruptedException {
@@ -64,6 +67,7 @@ public final class HistoryRecorder implements AutoCloseable {
         var versions = InParallel.map(
                 members, it -> it.name() + " reports " + it.version().orElse("none"));
         sink.begin(plan.firstLine(members.stream().map(CheckClient::name).toList(), versions));
+        observers.start("stall", stalls::pollOnce);
         rewrites = plan.workloads().contains(Workload.REWRITE);
         var known = new KnownRevisions(revision);
         var random = new SplittableRandom(plan.origin().seed());
@@ -95,6 +99,12 @@ public final class HistoryRecorder implements AutoCloseable {
             var response = found.stream().filter(OpReply::succeeded).findFirst();
             if (response.isPresent()) {
                 return response.get().revision();
+            }
+            var denial =
+                    found.stream().map(OpReply::why).filter(Login::isDenial).findFirst();
+            if (denial.isPresent()) {
+                throw new StartException(
+                        "authentication is on (%s): export ETCDCTL_USER=root:PASSWORD".formatted(denial.get()));
             }
             if (deadline.isOver()) {
                 throw new StartException("the cluster is unavailable (%s): make it healthy first"
@@ -144,6 +154,11 @@ public final class HistoryRecorder implements AutoCloseable {
 
     public void healed(int fault) {
         sink.write(new HistoryLine.Healed(fault, sink.now()));
+    }
+
+    /** How long this process has not run since the recording began. */
+    public Duration stalledTime() {
+        return stalls.total();
     }
 
     /** The operation count so far; rethrows a failure that stopped the recording. */

@@ -108,7 +108,7 @@ final class FaultAddCommand implements Callable<Integer> {
             fault = provider.inject(spec, true);
         }
         var streams = options.session().streams();
-        streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : FaultPrinter.line(fault, fault.since()));
+        streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : fault.describe(fault.since()));
         if (fault.kind().effect() == FaultKind.Effect.DNS) {
             streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }

@@ -17,6 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.checker.client.Anomaly;
 import turtlelab.checker.client.CheckClient;
+import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.HistoryWriter;
 import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.checker.workload.RecordingPlan;
@@ -95,7 +96,7 @@ final class RecordOptions {
      */
     void record(LabOptions lab, Path file, List<String> args) throws IOException, InterruptedException {
         var target = target(lab);
-        target.lab().ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
+
         var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
         var err = lab.session().streams().err();
         target.missingMembers(ClientVariables.login(lab.session().environment()))
@@ -113,7 +114,7 @@ final class RecordOptions {
             recorder.begin(plan);
             new CheckRun(recorder, time, err::println)
                     .run(
-                            target.lab(),
+                            target,
                             script,
                             new CheckRun.Options(
                                     scripting.length(faults),
@@ -136,13 +137,16 @@ final class RecordOptions {
         return members;
     }
 
-    private CheckTarget target(LabOptions lab) {
+    private CheckTarget target(LabOptions lab) throws InterruptedException {
         if (!endpoints.isEmpty() && !faults.isEmpty()) {
             throw OptionValues.invalid(
                     "--faults needs a lab: with --endpoints, break the cluster yourself while it is checked");
         }
         if (prefix.matches("/*")) {
             throw OptionValues.invalid("--prefix: use a name that nobody else uses, such as my-check/");
+        }
+        if (endpoints.isEmpty()) {
+            lab.existing().faultDaemon().requireFullSpeed("a check would prove nothing");
         }
         return endpoints.isEmpty()
                 ? CheckTarget.of(lab.existing())
@@ -154,9 +158,7 @@ final class RecordOptions {
     private RecordingPlan.Origin origin(CheckTarget target, FaultScript script, List<String> args) {
         var title = "%s; faults: %s%s."
                 .formatted(
-                        target.title(),
-                        script.name(),
-                        anomaly == null ? "" : "; anomaly injected on the client side: " + anomaly);
+                        target.title(), script.name(), anomaly == null ? "" : HistoryLine.Begin.ANOMALY_MARK + anomaly);
         var command = new ArrayList<>(List.of("labctl"));
         command.addAll(args);
         if (args.stream().noneMatch(it -> it.matches("--seed(=.*)?"))) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import turtlelab.common.quorum.Voters;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.SupportedFaults;
@@ -12,6 +13,7 @@ import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
+import turtlelab.labctl.provider.LabProvider;
 
 /** The options for loading and running a fault script. */
 final class ScriptOptions {
@@ -55,7 +57,7 @@ final class ScriptOptions {
     }
 
     /** Loads a script, and checks that the current lab supports it. */
-    FaultScript script(String name, LabOptions lab) {
+    FaultScript script(String name, LabOptions lab) throws InterruptedException {
         var supported = new SupportedFaults(lab.existing());
         if (name.equals("power-cut") && !supported.supports(FaultKind.POWER_LOSS)) {
             lab.session().streams().err().println("Only turtled can drop unsynced writes: running kill-all instead.");
@@ -68,7 +70,7 @@ final class ScriptOptions {
         return script;
     }
 
-    String text(String name, LabOptions lab) {
+    String text(String name, LabOptions lab) throws InterruptedException {
         if (name.equals(RandomScript.NAME)) {
             return random(new SupportedFaults(lab.existing())).text();
         }
@@ -77,10 +79,15 @@ final class ScriptOptions {
         return catalog.text(name);
     }
 
-    private RandomScript random(SupportedFaults supported) {
+    private RandomScript random(SupportedFaults supported) throws InterruptedException {
+        var voters = LabProvider.of(supported.lab()).examine().voters();
+        if (!voters.hasQuorum()) { // the script of a stopped lab can still be shown
+            voters = Voters.of(supported.lab().spec().nodes().size(), 0);
+        }
         return new RandomScript(
                 seed,
                 length(RandomScript.NAME).orElseThrow(),
+                voters,
                 it -> supported.unsupportedReason(it).isEmpty());
     }
 }

@@ -1,17 +1,13 @@
 package turtlelab.labctl.cli.lifecycle;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.TimeoutOption;
-import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 
@@ -22,12 +18,12 @@ import turtlelab.labctl.render.ExitCodes;
         description = "The node takes the addresses after those of the last one."
                 + " It joins as a learner and is promoted when it has caught up, so writes never wait for it;"
                 + " if it does not start in time it is removed again. Refuses while the cluster is not healthy."
+                + " It also finishes an interrupted add, and starts a member that `member add` has left at that address."
                 + " `labctl compare add` shows what --voter does to a cluster of one.",
         footer = {"%nExamples:", "  labctl add", "  labctl add turtle4 --voter"})
 public final class AddCommand implements Callable<Integer> {
 
-    private static final String INTERRUPT_HINT =
-            "See `labctl status` and `labctl ctl member list` for how far it has got.";
+    private static final String INTERRUPT_HINT = "The same `labctl add` continues.";
 
     @Mixin
     private final LabOptions options = new LabOptions();
@@ -47,20 +43,9 @@ public final class AddCommand implements Callable<Integer> {
         var session = options.session();
 
         try (var progress = session.progress(INTERRUPT_HINT)) {
-            var node = new LabProvider(lab, progress, timeout.limit(lab))
-                    .add(name.isEmpty() ? nextName(lab.spec().nodes()) : name, !voter, Duration.ZERO);
+            var node = new LabProvider(lab, progress, timeout.limit(lab)).add(name, !voter, Duration.ZERO);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;
-    }
-
-    /** The next name after the last node's that is not taken. */
-    private static String nextName(List<NodeSpec> nodes) {
-        var counted = new ArrayList<>(nodes);
-        var taken = nodes.stream().map(NodeSpec::name).toList();
-        do {
-            counted.add(NodeNumbering.next(counted));
-        } while (taken.contains(counted.getLast().name()));
-        return counted.getLast().name();
     }
 }

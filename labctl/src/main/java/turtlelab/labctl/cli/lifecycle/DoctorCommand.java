@@ -28,8 +28,9 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
 @Command(
         name = "doctor",
         header = "Diagnose what keeps the lab from working, and suggest fixes.",
-        description = "Checks Java, disk, memory, file limits, programs, ports, processes and what the driver needs;"
-                + " changes nothing. Exits with 7 when there is a problem.",
+        description = "Checks Java, disk, memory, file limits, programs, ports, members and what the driver needs;"
+                + " changes nothing. A repair may take several steps, so run it again after each."
+                + " Exits with 7 when there is a problem.",
         footer = {
             "%nExamples:",
             "  labctl doctor",
@@ -124,7 +125,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static void print(List<Diagnostic> findings, long problems, PrintStream out) {
-        findings.forEach(it -> out.println(Doctor.format(it)));
+        Doctor.format(findings).forEach(out::println);
         out.println(problems == 0 ? "No problem found." : "Problems: " + problems);
     }
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.drivers.local.OrphanedNodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.lab.LiveLab;
@@ -37,10 +38,12 @@ public final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        var orphans = new OrphanedNodes(options.folder().path()).kill();
+        orphans.forEach(it -> options.session().streams().err().println(it + ": killed, since its folder was deleted"));
         var lab = options.find();
         if (lab.isPresent()) {
             down(lab.get());
-        } else {
+        } else if (orphans.isEmpty()) {
             options.session()
                     .streams()
                     .err()
@@ -61,6 +64,7 @@ public final class DownCommand implements Callable<Integer> {
         try (var progress = session.progress(INTERRUPT_HINT)) {
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
             new LabProvider(lab, progress, Duration.ofSeconds(seconds)).destroy();
+            progress.note("The lab is deleted, with all its keys and logs.");
         }
     }
 }

@@ -13,9 +13,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.Json;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.registry.LabDescriptor;
 import turtlelab.labctl.lab.registry.LabRegistry;
@@ -70,11 +73,30 @@ public final class LabsCommand implements Callable<Integer> {
         var rows = new ArrayList<Row>();
         for (var lab : labs) {
             var urls = lab.descriptor().endpoints();
-            int healthy =
-                    countMainCluster(urls.stream().filter(serving::contains).toList());
+            int healthy = countMainCluster(urls.stream()
+                    .filter(it -> serving.contains(it) && !isDisplaced(lab, it))
+                    .toList());
             rows.add(new Row(lab, own.containsAll(urls) ? Optional.of(healthy) : Optional.empty()));
         }
         return rows;
+    }
+
+    /** Only the user's own labs can be told from another program at their addresses. */
+    private static boolean isDisplaced(LabRegistry.Entry entry, String url) {
+        if (!entry.user().equals(System.getProperty("user.name"))) {
+            return false;
+        }
+        try {
+            var folder = entry.descriptor().folder();
+            var spec = folder.recorded().filter(it -> it.driver().equals(LocalDriver.NAME));
+            if (spec.isEmpty()) {
+                return false;
+            }
+            var lab = LiveLab.on(spec.get(), folder);
+            return lab.spec().nodes().stream().anyMatch(it -> lab.endpoint(it).equals(url) && lab.isDisplaced(it));
+        } catch (LabException _) { // its record is damaged
+            return false;
+        }
     }
 
     private static List<String> serving(List<String> urls) throws InterruptedException {

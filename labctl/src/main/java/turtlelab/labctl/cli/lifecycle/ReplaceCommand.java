@@ -1,9 +1,12 @@
 package turtlelab.labctl.cli.lifecycle;
 
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.TimeoutOption;
@@ -26,18 +29,19 @@ public final class ReplaceCommand implements Callable<Integer> {
     @Mixin
     private final TimeoutOption timeout = new TimeoutOption();
 
-    @Parameters(paramLabel = "NODE", description = "The node to replace, or 'leader'.")
-    private String name = "";
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = "The nodes to replace, or 'leader'.")
+    private List<String> names = List.of();
 
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
         var session = options.session();
-        var node = NodeArguments.named(lab, name);
-        var interruptHint = "`labctl replace %s` continues.".formatted(node.name());
+        var nodes = NodeArguments.named(lab, names);
+        var interruptHint = "`labctl replace %s` continues."
+                .formatted(nodes.stream().map(NodeSpec::name).collect(Collectors.joining(" ")));
         try (var progress = session.progress(interruptHint)) {
-            new LabProvider(lab, progress, timeout.limit(lab)).replace(node);
-            session.streams().out().println(node.name() + " " + lab.endpoint(node));
+            new LabProvider(lab, progress, timeout.limit(lab)).replace(nodes);
+            nodes.forEach(it -> session.streams().out().println(it.name() + " " + lab.endpoint(it)));
         }
         return ExitCodes.OK;
     }

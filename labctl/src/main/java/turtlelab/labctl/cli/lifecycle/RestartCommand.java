@@ -84,7 +84,8 @@ public final class RestartCommand extends NodeLifecycleCommand {
     /** Nodes that are down come first, so that the quorum holds. */
     private static List<List<NodeSpec>> oneByOne(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
         return LabProvider.of(lab).probe(nodes).reports().stream()
-                .sorted(Comparator.comparing(NodeReport::isActive).thenComparing(NodeReport::isLeader))
+                .filter(it -> nodes.contains(it.node()))
+                .sorted(Comparator.comparing(NodeReport::knowsALeader).thenComparing(NodeReport::isLeader))
                 .map(it -> List.of(it.node()))
                 .toList();
     }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
@@ -19,13 +20,13 @@ import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.slowmotion.RuleSwitch;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
-import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl status}. */
 @Command(
         name = "status",
-        header = "Show each node: role, term, indexes, health, process.",
-        description = "Exits with 0 when all members are healthy and in one cluster, else with 5.",
+        header = "Show each member and node: role, indexes, health, process.",
+        description = "Also shows the quorum, and the next step of a repair."
+                + " Exits with 0 when all members are healthy and in one cluster, else with 5.",
         footer = {"%nExamples:", "  labctl status", "  labctl status --watch", "  labctl status --json"})
 public final class StatusCommand implements Callable<Integer> {
 
@@ -50,26 +51,27 @@ public final class StatusCommand implements Callable<Integer> {
         var nodes = NodeArguments.named(lab, names);
         while (true) {
             var status = LabProvider.of(lab).probe(nodes);
-            print(lab, status);
+            print(lab, status, nodes);
             if (!watch || options.session().streams().out().checkError()) {
-                return status.isHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
+                boolean isHealthy = names.isEmpty() ? status.isHealthy() : status.areHealthy(nodes);
+                return isHealthy ? ExitCodes.OK : ExitCodes.UNHEALTHY;
             }
             lab.time().pause(REFRESH_INTERVAL);
         }
     }
 
-    private void print(LiveLab lab, LabStatus status) {
+    private void print(LiveLab lab, LabStatus status, List<NodeSpec> nodes) {
         var out = options.session().streams().out();
         var terminal = options.session().terminal();
         if (json) {
-            out.println(StatusPrinter.json(lab, status));
+            out.println(StatusPrinter.json(lab, status, nodes));
             return;
         }
         if (watch && terminal.live()) {
             out.print(CLEAR);
         }
         new RuleSwitch(lab).find().ifPresent(it -> out.println(it.warning() + "\n"));
-        StatusPrinter.table(status, terminal).forEach(out::println);
+        StatusPrinter.table(status, nodes, terminal).forEach(out::println);
         out.print(StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status));
         new KubeControlPlane(lab).status().forEach(out::println);
         FaultPrinter.lines(lab).forEach(out::println);
@@ -77,10 +79,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (clockSpeed != ClockSpeed.FULL) {
             out.println(SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
         }
-        if (!new IncidentStore(lab.folder()).isOpenInThisLab()) { // in an incident the learner finds the fix
-            StatusPrinter.fixes(status).forEach(out::println);
-            out.print(StatusPrinter.noSpaceAdvice(status));
-        }
+        out.print(StatusPrinter.fix(lab, status));
         out.flush();
     }
 }

@@ -1,17 +1,19 @@
 package turtlelab.labctl.cli.lifecycle;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.tls.CertificateIssuer;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.cli.support.OptionValues;
@@ -24,6 +26,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabProvider;
@@ -115,8 +118,7 @@ public final class UpCommand implements Callable<Integer> {
             new FaultStore(lab.faultDaemon())
                     .effective().faults().stream()
                             .filter(it -> !it.hidden())
-                            .forEach(it -> progress.note(
-                                    FaultPrinter.line(it, FaultStore.now()) + ": see `labctl fault heal`"));
+                            .forEach(it -> progress.note(it.describe(FaultStore.now()) + ": see `labctl fault heal`"));
             var provider = new LabProvider(lab, progress, timeout.limit(lab));
             if (from != null) {
                 provider.restore(session.folder().resolve(from), bump);
@@ -124,11 +126,11 @@ public final class UpCommand implements Callable<Integer> {
             provider.create(
                     Optional.ofNullable(relay).or(lab.faultDaemon()::relayMode).orElse(RelayMode.PEERS));
         }
-        var status = LabProvider.of(lab).settle(timeout.limit(lab));
+        var status = awaitVerdict(lab, timeout.limit(lab));
 
         var out = session.streams().out();
         if (json) {
-            out.println(StatusPrinter.json(lab, status));
+            out.println(StatusPrinter.json(lab, status, lab.spec().nodes()));
         } else {
             out.print(welcome(lab, status));
         }
@@ -161,16 +163,32 @@ public final class UpCommand implements Callable<Integer> {
                 : "ETCDCTL_API=2 etcdctl --endpoints %s cluster-health".formatted(lab.endpoint(first));
     }
 
-    private static LabException leaderless() {
-        return LabException.unhealthy(
-                "all nodes are running, but there is no leader: try `labctl status`, `labctl doctor`");
+    /** A full database is no failure of the start: the cluster has to run before space can be freed. */
+    private static LabStatus awaitVerdict(LiveLab lab, Duration limit) throws InterruptedException {
+        var provider = LabProvider.of(lab);
+        var status = provider.settle(limit);
+        if (!status.isHealthy()) {
+            status = provider.examine();
+        }
+        boolean isSlowed = lab.faultDaemon().pace() != ClockSpeed.FULL && status.hasLeader();
+        boolean isOnlyFull = status.memberNodes().stream().allMatch(NodeReport::isFull)
+                && status.members().stream().allMatch(it -> it.status().isPresent());
+        if (!status.isHealthy() && !isOnlyFull && !isSlowed) {
+            throw LabException.unhealthy(
+                    provider.diagnose(status).explain("the nodes were started, but the cluster is not healthy"));
+        }
+        return status;
     }
 
     private static String welcome(LiveLab lab, LabStatus status) {
 
-        var members = status.members().stream().map(it -> it.node().name()).toList();
-        var leader = status.leader().orElseThrow(UpCommand::leaderless).node().name();
-        var noSpace = StatusPrinter.noSpaceAdvice(status);
+        var members = status.memberNodes().stream().map(it -> it.node().name()).toList();
+        var leader = status.leader().map(it -> it.node().name()).orElse("another member");
+        var remarks = status.members().stream()
+                        .flatMap(it -> it.problem().stream())
+                        .map(it -> it + "\n")
+                        .collect(Collectors.joining())
+                + StatusPrinter.fix(lab, status);
         return """
         %s: %s %s %s, %s leads.
         endpoints: %s
@@ -182,14 +200,14 @@ public final class UpCommand implements Callable<Integer> {
           labctl kill leader      (then look again; `labctl up` heals it)
           labctl down             (removes everything)
         """.formatted(
-                noSpace.isEmpty() ? "The cluster is healthy" : "The cluster runs",
+                status.isHealthy() ? "The cluster is healthy" : "The cluster runs",
                 String.join(", ", members),
                 members.size() == 1 ? "runs" : "run",
                 lab.spec().engine(),
                 leader,
                 lab.endpoints(),
                 StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
-                noSpace,
+                remarks,
                 lab.spec().tls()
                         ? "All ports require a certificate of this lab: see `labctl certs show`."
                         : "Plain HTTP, no passwords: an insecure lab, on purpose.",

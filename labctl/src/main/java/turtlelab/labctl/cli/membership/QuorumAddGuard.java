@@ -5,15 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import turtlelab.common.base.Clock;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
-import turtlelab.common.client.LivenessProbe;
 import turtlelab.common.client.MembershipStatus;
+import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.etcdctl.context.MemberAddGuard;
-import turtlelab.labctl.quorum.QuorumWhatIf;
 
 /**
  * A quorum guard for {@code labctl ctl member add} that probes every member first. If the member
@@ -29,8 +27,8 @@ public record QuorumAddGuard(Supplier<Optional<ClientConfig>> lab) implements Me
                 .orElse(ClientConfig.of(endpoints, PROBE_TIMEOUT));
         try {
             var cluster = new GatewayCluster(config);
-            var status = MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, config));
-            return toResult(new QuorumWhatIf(status).adding(learner));
+            var status = MembershipStatus.of(cluster);
+            return toResult(QuorumGuard.add(status.voters(), status.learners(), learner));
         } catch (GatewayException e) {
             return new Decision(
                     Optional.empty(),

@@ -1,7 +1,5 @@
 package turtlelab.labctl.cli.membership;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -9,18 +7,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.common.base.Clock;
 import turtlelab.common.base.Json;
-import turtlelab.common.client.GatewayCluster;
-import turtlelab.common.client.GatewayException;
-import turtlelab.common.client.LivenessProbe;
-import turtlelab.common.client.MembershipStatus;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.quorum.QuorumCalculation;
 import turtlelab.labctl.quorum.QuorumWhatIf;
 import turtlelab.labctl.render.ExitCodes;
@@ -39,8 +33,6 @@ import turtlelab.labctl.render.ExitCodes;
             "  labctl what-if add --learner"
         })
 public final class WhatIfCommand implements Callable<Integer> {
-
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /** The action to evaluate. */
     enum Action {
@@ -76,7 +68,7 @@ public final class WhatIfCommand implements Callable<Integer> {
         if (names.isEmpty() != (action == Action.add) || (action == Action.remove && names.size() != 1)) {
             throw OptionValues.invalid("name the nodes: `labctl what-if kill turtle2`, one for remove, none for add");
         }
-        var verdict = verdict(new QuorumWhatIf(clusterStatus(lab)), members(lab));
+        var verdict = judge(lab);
         var what = "%s %s".formatted(action, action == Action.add ? "a member" : named());
         var out = options.session().streams().out();
         if (json) {
@@ -85,6 +77,23 @@ public final class WhatIfCommand implements Callable<Integer> {
             QuorumCalculation.format(what, verdict).forEach(out::println);
         }
         return verdict.allowed() ? ExitCodes.OK : ExitCodes.REFUSED;
+    }
+
+    private QuorumVerdict judge(LiveLab lab) throws InterruptedException {
+        var provider = LabProvider.of(lab);
+        var status = provider.probeRoles();
+        if (!status.voters().hasQuorum()) {
+            status = provider.examine(); // an election may be under way
+        }
+        if (status.members().isEmpty()) {
+            throw LabException.unavailable(provider.diagnose(status).explain("no node lists the members"));
+        }
+        if (status.split().isPresent()) {
+            return new QuorumVerdict.Refused(
+                    status.split().get().cause() + ".",
+                    provider.diagnose(status).fix());
+        }
+        return verdict(new QuorumWhatIf(status), members(lab));
     }
 
     private String named() {
@@ -120,19 +129,5 @@ public final class WhatIfCommand implements Callable<Integer> {
                             : name);
         }
         return resolved;
-    }
-
-    private static MembershipStatus clusterStatus(LiveLab lab) throws InterruptedException {
-        var cluster = new GatewayCluster(lab.clientConfig().withTimeout(PROBE_TIMEOUT));
-        try {
-            return MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
-        } catch (IOException | GatewayException e) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
-                    ("no node lists the members (%s): see `labctl status`;"
-                                    + " with authentication on, export ETCDCTL_USER=NAME:PASSWORD")
-                            .formatted(e.getMessage()),
-                    e);
-        }
     }
 }

@@ -10,6 +10,7 @@ import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.tls.Tls;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.provider.LabProvider;
 
 /** The option that selects a cluster by the client URLs of some members. */
 public final class EndpointsOption {
@@ -23,7 +24,9 @@ public final class EndpointsOption {
     /** The given URLs, or else the current lab's; empty if there is no lab. */
     public List<String> orThoseOf(LabOptions lab) {
         if (urls.isEmpty()) {
-            return lab.find().map(it -> List.of(it.endpoints().split(","))).orElse(List.of());
+            var found = lab.find();
+            found.ifPresent(it -> LabProvider.of(it).requireOwnEndpoints());
+            return found.map(it -> List.of(it.endpoints().split(","))).orElse(List.of());
         }
         return urls.stream().map(OptionValues::url).toList();
     }

@@ -14,15 +14,11 @@ import turtlelab.labctl.provider.LabProvider;
 public final class FaultPrinter {
     private FaultPrinter() {}
 
-    public static String line(Fault fault, long now) {
-        return "fault %d: %s, %s".formatted(fault.id(), fault.words(), fault.remaining(now));
-    }
-
     /** A line for each active fault, and a warning if the fault daemon is not running. */
     public static List<String> lines(LiveLab lab) {
         var lines = new ArrayList<String>();
         for (var fault : LabProvider.of(lab).activeFaults()) {
-            lines.add(line(fault, FaultStore.now()));
+            lines.add(fault.describe(FaultStore.now()));
         }
         if (lab.faultDaemon().hasDied()) {
             lines.add("The lab's fault daemon, which relays its links, has exited: `labctl up` starts it.");

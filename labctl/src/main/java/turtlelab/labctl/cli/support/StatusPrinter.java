@@ -1,24 +1,26 @@
 package turtlelab.labctl.cli.support;
 
-import static java.util.Comparator.comparingLong;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import turtlelab.common.base.Json;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.text.Printable;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.AnsiColours;
@@ -31,30 +33,53 @@ import turtlelab.labctl.slowmotion.RuleSwitch;
 public final class StatusPrinter {
 
     private static final Map<String, AnsiColours.Colour> HEALTH_COLOURS = Map.of(
-            "healthy", AnsiColours.Colour.GREEN,
-            "unhealthy", AnsiColours.Colour.YELLOW,
-            "paused", AnsiColours.Colour.YELLOW,
-            "corrupt", AnsiColours.Colour.RED,
-            "removed", AnsiColours.Colour.RED,
-            "unreachable", AnsiColours.Colour.RED,
-            "stopped", AnsiColours.Colour.RED);
-
-    private static final String NOSPACE_ADVICE = """
-            The database is full, so writes fail. Compact old revisions, then disarm the alarm:
-              labctl ctl compaction %d
-              labctl ctl defrag
-              labctl ctl alarm disarm
-            """;
+            "healthy",
+            AnsiColours.Colour.GREEN,
+            "unhealthy",
+            AnsiColours.Colour.YELLOW,
+            "paused",
+            AnsiColours.Colour.YELLOW,
+            "corrupt",
+            AnsiColours.Colour.RED,
+            "removed",
+            AnsiColours.Colour.RED,
+            "unreachable",
+            AnsiColours.Colour.RED,
+            "unstarted",
+            AnsiColours.Colour.RED,
+            "stopped",
+            AnsiColours.Colour.RED);
 
     private StatusPrinter() {}
 
-    /** The table's lines. */
-    public static List<String> table(LabStatus probe, Terminal terminal) {
+    /** A row for each of these nodes and for each member that is no node, then what does not fit into a row. */
+    public static List<String> table(LabStatus probe, List<NodeSpec> nodes, Terminal terminal) {
         var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
-        probe.reports().forEach(report -> table.row(cells(report)));
-        var lines = table.lines(terminal.width());
-        var painted = terminal.colours() ? AnsiColours.paint(lines, HEALTH_COLOURS) : lines;
-        return Stream.concat(painted.stream(), remarks(probe)).toList();
+        var reports = nodes.stream().map(probe::report).toList();
+        reports.forEach(report -> table.row(cells(report)));
+        if (nodes.size() == probe.reports().size()) {
+            probe.otherMembers().forEach(member -> table.row(cells(member)));
+        }
+        var rows = table.lines(terminal.width());
+        var lines = new ArrayList<>(terminal.colours() ? AnsiColours.paint(rows, HEALTH_COLOURS) : rows);
+        probe.split().map(ClusterSplit::cause).or(probe::describeQuorum).ifPresent(lines::add);
+        reports.stream()
+                .filter(NodeReport::needsIntervention)
+                .forEach(it -> lines.add(it.node().name() + ": " + it.reason()));
+        probe.members().forEach(it -> it.problem().ifPresent(lines::add));
+        return lines;
+    }
+
+    /** The lines with the next step of the repair; empty if there is nothing to repair. */
+    public static String fix(LiveLab lab, LabStatus probe) {
+        if (probe.isHealthy()
+                && probe.members().stream().allMatch(it -> it.problem().isEmpty())) {
+            return "";
+        }
+        var fix = LabProvider.of(lab).diagnose(probe).fix();
+        var full =
+                probe.reports().stream().anyMatch(NodeReport::isFull) ? "The database is full, so writes fail.\n" : "";
+        return fix.isEmpty() ? "" : full + "fix: " + fix + "\n";
     }
 
     /** A line with the lab's settings; empty if all are defaults. */
@@ -82,30 +107,25 @@ public final class StatusPrinter {
                         .collect(Collectors.joining("; ", "versions: ", "\n"));
     }
 
-    /** Recovery instructions if the database is full; otherwise empty. */
-    public static String noSpaceAdvice(LabStatus probe) {
-        return probe.reports().stream()
-                .filter(NodeReport::isFull)
-                .flatMap(report -> report.status().stream())
-                .max(comparingLong(NodeStatus::revision))
-                .map(status -> NOSPACE_ADVICE.formatted(status.revision()))
-                .orElse("");
+    private static String[] cells(MemberReport report) {
+        var status = report.status();
+        return new String[] {
+            report.member().name().isEmpty()
+                    ? "-"
+                    : Printable.line(report.member().name()),
+            report.member().hex(),
+            report.role(),
+            number(status, NodeStatus::term),
+            number(status, NodeStatus::commitIndex),
+            number(status, NodeStatus::appliedIndex),
+            report.health().toString(),
+            "-",
+            "-"
+        };
     }
 
-    /** The fixes for nodes that need attention, which do not fit into the table. */
-    private static Stream<String> remarks(LabStatus probe) {
-        var ofNodes = probe.reports().stream()
-                .filter(NodeReport::needsIntervention)
-                .map(report -> report.node().name() + ": " + report.reason());
-        return Stream.concat(probe.split().map(ClusterSplit::cause).stream(), ofNodes);
-    }
-
-    /** The repairs for separate clusters and for nodes that have failed. */
-    public static List<String> fixes(LabStatus probe) {
-        var failed = probe.reports().stream().filter(NodeReport::hasFailed).map(NodeReport::failureFix);
-        return Stream.concat(probe.split().map(ClusterSplit::repair).stream(), failed)
-                .map("fix: "::concat)
-                .toList();
+    private static String number(Optional<NodeStatus> status, Function<NodeStatus, Long> field) {
+        return status.map(field).map(String::valueOf).orElse("-");
     }
 
     private static String[] cells(NodeReport report) {
@@ -115,9 +135,9 @@ public final class StatusPrinter {
             report.node().name(),
             status.map(it -> Long.toHexString(it.memberId())).orElse("-"),
             report.role(),
-            status.map(it -> String.valueOf(it.term())).orElse("-"),
-            status.map(it -> String.valueOf(it.commitIndex())).orElse("-"),
-            status.map(it -> String.valueOf(it.appliedIndex())).orElse("-"),
+            number(status, NodeStatus::term),
+            number(status, NodeStatus::commitIndex),
+            number(status, NodeStatus::appliedIndex),
             report.health().toString(),
             process.map(it -> String.valueOf(it.pid())).orElse("-"),
             process.map(it -> SizeFormat.of(it.residentBytes())).orElse("-"),
@@ -125,14 +145,17 @@ public final class StatusPrinter {
     }
 
     /** One object per node; what is not known is left out. */
-    public static String json(LiveLab lab, LabStatus probe) {
+    public static String json(LiveLab lab, LabStatus probe, List<NodeSpec> shown) {
         var nodes = JsonNodeFactory.instance.arrayNode();
         var faults = LabProvider.of(lab).activeFaults();
         var clockSpeed = lab.faultDaemon().pace();
         var settings = EffectiveSettings.of(lab, probe).byNode();
-        for (var report : probe.reports()) {
+        for (var node : shown) {
+            var report = probe.report(node);
             var json = nodes.addObject();
             fill(json, lab, report, settings.getOrDefault(report.node().name(), Map.of()));
+            json.put("voting", probe.member(node).filter(probe::isVoting).isPresent());
+            fillCluster(json.putObject("cluster"), probe);
             probe.split().ifPresent(it -> json.put("split", it.cause()));
             new RuleSwitch(lab).find().ifPresent(it -> json.put("ruleOff", it.toString()));
             if (clockSpeed != ClockSpeed.FULL) {
@@ -172,5 +195,24 @@ public final class StatusPrinter {
             json.put("pid", process.pid());
             json.put("rssBytes", process.residentBytes());
         });
+    }
+
+    /** The output is an array of nodes, so each of them repeats what is known about the cluster. */
+    private static void fillCluster(ObjectNode json, LabStatus probe) {
+        json.put("isHealthy", probe.isHealthy());
+        probe.leader().ifPresent(it -> json.put("leaderName", it.node().name()));
+        if (probe.members().isEmpty()) {
+            return;
+        }
+        var voters = probe.voters();
+        json.put("voters", voters.count()).put("quorum", voters.quorum()).put("voting", voters.voting());
+        var others = json.putArray("otherMembers");
+        for (var other : probe.otherMembers()) {
+            var member = others.addObject()
+                    .put("id", other.member().hex())
+                    .put("name", other.member().name());
+            member.put("role", other.role()).put("health", other.health().toString());
+            other.member().peerUrls().forEach(member.putArray("peerUrls")::add);
+        }
     }
 }

@@ -14,6 +14,7 @@ import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolVersion;
@@ -45,6 +46,7 @@ public final class EnvCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
+        LabProvider.of(lab).requireOwnEndpoints();
         var environment = options.session().environment();
         var variables = ClientVariables.of(lab);
         variables.keySet().removeIf(it -> !it.startsWith("ETCDCTL_"));

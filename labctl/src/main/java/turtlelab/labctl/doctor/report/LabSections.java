@@ -45,7 +45,7 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
     ReportSection findings() {
         return new ReportSection("Findings", section -> {
             for (var check : new Doctor(lab, environment).checks()) {
-                section.attempt(() -> check.get().forEach(it -> section.add(Doctor.format(it))));
+                section.attempt(() -> Doctor.format(check.get()).forEach(section::add));
             }
         });
     }

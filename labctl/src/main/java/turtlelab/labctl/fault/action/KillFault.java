@@ -21,6 +21,7 @@ public record KillFault(LiveLab lab, NodeSpec node) {
      */
     public void inject() throws InterruptedException {
         CapabilityCheck.require(lab, DriverCapability.KILL);
+        CapabilityCheck.requireSignallable(lab, node);
         lab.signal(node, Signal.KILL);
         if (!Deadline.in(TIMEOUT, lab.time())
                 .await(POLL_INTERVAL, () -> lab.process(node).isEmpty())) {

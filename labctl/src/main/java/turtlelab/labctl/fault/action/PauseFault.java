@@ -21,6 +21,7 @@ public record PauseFault(LiveLab lab, NodeSpec node) {
     /** Returns once the daemon is suspended. */
     public void inject() throws InterruptedException {
         CapabilityCheck.require(lab, DriverCapability.PAUSE);
+        CapabilityCheck.requireSignallable(lab, node);
         signalUntil(Signal.STOP, true);
     }
 

@@ -128,4 +128,9 @@ public record Fault(
         }
         return isExpiredAt(now) ? "being healed" : "for %d s".formatted(Math.ceilDiv(until - now, 1000));
     }
+
+    /** A line with its number, its words and the remaining time. */
+    public String describe(long now) {
+        return "fault %d: %s, %s".formatted(id, words, remaining(now));
+    }
 }

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import turtlelab.common.quorum.Voters;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /**
@@ -13,9 +15,10 @@ import turtlelab.labctl.fault.model.FaultSpec;
  * within the cluster's guarantees: no fast clock, for example. Only those that stop all nodes take
  * the quorum.
  *
+ * @param voters those of the cluster before the first fault
  * @param supported whether the lab supports a fault
  */
-public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supported) {
+public record RandomScript(long seed, Duration length, Voters voters, Predicate<FaultSpec> supported) {
 
     public static final String NAME = "random";
 
@@ -78,7 +81,7 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
         long quiet = length.toSeconds() - (length.toSeconds() >= 2 * QUIET_SECONDS ? QUIET_SECONDS : 0);
         for (long at = 3, round = 0; round == 0 || at + 4 <= quiet; round++) {
             var group = List.of(DISRUPTIVE, SEVERE, OTHERS).get((int) (round % 3));
-            var fault = pick(group, random).orElse("kill leader");
+            var fault = pick(group, random).orElse(voters.tolerance() > 0 ? "kill leader" : "kill all, force");
             boolean isLong = group.equals(SEVERE) && fault.startsWith("pause");
             int seconds = isLong ? random.nextInt(7, 11) : random.nextInt(3, 6);
             seconds = quiet < length.toSeconds() ? (int) Math.min(seconds, quiet - at) : seconds;
@@ -95,8 +98,29 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
 
     private Optional<String> pick(List<String> faults, RandomGenerator random) {
         var candidates = faults.stream()
-                .filter(it -> supported.test(FaultSpec.parse(it)))
+                .filter(it -> supported.test(FaultSpec.parse(it)) && fits(FaultSpec.parse(it)))
                 .toList();
         return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get(random.nextInt(candidates.size())));
+    }
+
+    /** Whether a cluster of this size and state can take the fault, and can be healed afterwards. */
+    private boolean fits(FaultSpec fault) {
+        var kind = fault.kind();
+        if (fault.isForced()) {
+            return true;
+        }
+        if (voters.count() == 1 && (kind.isLinkFault() || kind == FaultKind.MOVE_LEADER)) {
+            return false;
+        }
+        if (kind == FaultKind.HALVES && voters.count() % 2 == 0) {
+            return false; // neither half would be a majority
+        }
+        boolean needsAll =
+                kind == FaultKind.HALVES || kind == FaultKind.BRIDGE || kind.effect() == FaultKind.Effect.DAMAGE;
+        if (needsAll && voters.down() > 0) {
+            return false;
+        }
+        boolean takesAVoter = kind.isFatal() || kind == FaultKind.PAUSE || kind.effect() == FaultKind.Effect.DROP;
+        return !takesAVoter || voters.tolerance() > 0;
     }
 }

@@ -2,6 +2,8 @@ package turtlelab.labctl.lab.action;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
@@ -11,9 +13,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.lab.status.LabStatus;
-import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -31,9 +33,12 @@ public final class AddNodeAction {
     private final LiveLab lab;
     private final ProgressReporter progress;
     private final Options options;
+    private final Function<LabStatus, LabDiagnosis> diagnose;
 
-    /** Creates the action with these options. */
-    public AddNodeAction(LiveLab lab, ProgressReporter progress, Options options) {
+    /** Creates the action. The diagnosis explains a refusal. */
+    public AddNodeAction(
+            LiveLab lab, ProgressReporter progress, Options options, Function<LabStatus, LabDiagnosis> diagnose) {
+        this.diagnose = diagnose;
         this.lab = lab;
         this.progress = progress;
         this.options = options;
@@ -46,49 +51,92 @@ public final class AddNodeAction {
      * @param startDelay delay between adding the member and starting it
      * @param timeout timeout for the start and for catching up
      */
-    public record Options(boolean learner, Duration startDelay, Duration timeout) {
-
-        /** Adds a learner, without a start delay. */
-        public static Options learnerFirst(Duration timeout) {
-            return new Options(true, Duration.ZERO, timeout);
-        }
-    }
+    public record Options(boolean learner, Duration startDelay, Duration timeout) {}
 
     /**
-     * Adds a node of this name on the next free addresses.
+     * Adds a node on the next free addresses, or continues with the member that an earlier attempt has left.
      *
+     * @param name empty for the node whose add was interrupted, or else the next free name
      * @throws LabException when the name is taken, the cluster is not healthy, or it refuses
      */
     public NodeSpec run(String name) throws InterruptedException {
         lab.faultDaemon().requireFullSpeed("a new member would not catch up in time");
-        var nodes = lab.spec().nodes();
-        if (nodes.stream().anyMatch(node -> node.name().equals(name))) {
+        var status = new ClusterProbe(lab).examine();
+        var node = chooseNode(name, status);
+        boolean isNew = !lab.spec().nodes().contains(node);
+        var pending = findPending(node, status);
+        if (!isNew && pending.isEmpty()) {
             throw LabException.refused("this lab has a node '%s' already: name another".formatted(name));
         }
-        var status = new ClusterProbe(lab).settle();
-        var node = NodeNumbering.named(name, nodes);
-        new LabPreflight(lab).check(List.of(node));
-        var leader = status.leader()
-                .map(NodeReport::node)
-                .orElseThrow(() -> LabException.refused(
-                        "the cluster has no leader, so no member can be added: see `labctl status`"));
-        var changer = new MemberEditor(lab, lab.client(leader));
-        check(status, LabMembership.require(lab, leader));
-        var cluster = changer.initialCluster(node);
-        var member = changer.add(node, options.learner());
-        progress.stage(name, options.learner() ? "learner added" : "member added");
+        if (isNew) {
+            new LabPreflight(lab).check(List.of(node));
+        }
+        if (status.split().isPresent()
+                || status.members().stream().anyMatch(it -> it.correctPeerUrl().isPresent())) {
+            throw refuse("a new member could not join", status);
+        }
+        var member = pending.isPresent() ? pending.get() : addMember(node, status);
+        progress.stage(
+                node.name(), (member.learner() ? "learner " : "member ") + (pending.isPresent() ? "found" : "added"));
         lab.time().pause(options.startDelay());
+        // Only a voter may be started without a leader, which it then helps to elect.
+        var changer = member.learner() ? Optional.of(editorAtLeader(status)) : Optional.<MemberEditor>empty();
         try {
-            lab.createJoining(node, cluster);
+            if (!member.started()) {
+                lab.createJoining(
+                        node,
+                        MemberEditor.initialCluster(
+                                lab,
+                                node,
+                                status.members().stream()
+                                        .map(MemberReport::member)
+                                        .toList()));
+            }
             new StartAction(lab, progress, options.timeout()).run(List.of(node));
-            if (options.learner()) {
-                changer.promote(member, options.timeout());
-                progress.stage(name, "promoted to voter");
+            if (changer.isPresent()) {
+                changer.get().promote(member, options.timeout());
+                progress.stage(node.name(), "promoted to voter");
             }
         } catch (LabException e) {
-            throw options.learner() ? rollBack(changer, member, node, e) : e;
+            throw changer.isPresent() && isNew ? rollBack(changer.get(), member, node, e) : e;
         }
         return node;
+    }
+
+    private NodeSpec chooseNode(String name, LabStatus status) {
+        var nodes = lab.spec().nodes();
+        for (var node : nodes) {
+            if (name.isEmpty()
+                    ? findPending(node, status).isPresent()
+                    : node.name().equals(name)) {
+                return node;
+            }
+        }
+        return name.isEmpty() ? NodeNumbering.nextUnused(nodes) : NodeNumbering.named(name, nodes);
+    }
+
+    /** The member at the node's URL, if it has yet to start or to be promoted. */
+    private Optional<RemoteMember> findPending(NodeSpec node, LabStatus status) {
+        return status.members().stream()
+                .map(MemberReport::member)
+                .filter(it -> it.peerUrls().contains(lab.urls(node).peer()) && (it.learner() || !it.started()))
+                .findFirst();
+    }
+
+    private RemoteMember addMember(NodeSpec node, LabStatus status) throws InterruptedException {
+        var changer = editorAtLeader(status);
+        check(status);
+        return changer.add(node, options.learner());
+    }
+
+    private MemberEditor editorAtLeader(LabStatus status) {
+        var leader = status.leader()
+                .orElseThrow(() -> refuse("the cluster has no leader, so no member can be added", status));
+        return new MemberEditor(lab, lab.client(leader.node()));
+    }
+
+    private LabException refuse(String why, LabStatus status) {
+        return LabException.refused(diagnose.apply(status).explain(why));
     }
 
     /**
@@ -116,22 +164,16 @@ public final class AddNodeAction {
     }
 
     /** Consults the quorum guard. etcd itself also refuses while any member is down. */
-    private void check(LabStatus status, LabMembership membership) {
-        var voters = membership.count(status.reports().stream()
-                .filter(NodeReport::isHealthy)
-                .map(NodeReport::node)
-                .toList());
-        var verdict = options.learner()
-                ? QuorumGuard.addLearner(voters, membership.members().size() - voters.count())
-                : QuorumGuard.addVoter(voters);
+    private void check(LabStatus status) {
+        var verdict = QuorumGuard.add(status.voters(), status.learnerCount(), options.learner());
         switch (verdict) {
             case QuorumVerdict.Refused(var reason, var fix) ->
-                throw LabException.refused(
-                        "adding a member now could cost the quorum. %s Instead: %s.".formatted(reason, fix));
+                throw refuse(
+                        "adding a member now could cost the quorum. %s Instead, %s".formatted(reason, fix), status);
             case QuorumVerdict.Allowed(var _, var warning) -> warning.ifPresent(progress::note);
         }
         if (!status.isHealthy()) {
-            throw LabException.refused("a node is added to a healthy cluster only: see `labctl status`");
+            throw refuse("a node is added to a healthy cluster only", status);
         }
     }
 }

@@ -12,6 +12,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -61,7 +62,9 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
         require(
                 lab.spec().engine().dataDirError(restored).isEmpty(),
                 "it was restored for the other engine: use `labctl etcdutl` for turtled, and etcd's own tool for etcd");
-        require(lab.process(nodes.getFirst()).isEmpty(), nodes.getFirst().name() + " is running: stop it first");
+        require(
+                EndpointOwner.of(lab, nodes.getFirst()).process().isEmpty(),
+                nodes.getFirst().name() + " is running: stop it first");
     }
 
     private static void require(boolean condition, String fix) {

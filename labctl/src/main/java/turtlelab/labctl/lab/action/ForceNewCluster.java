@@ -6,8 +6,10 @@ import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -31,6 +33,9 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
         var original = lab.conf(node);
         var forced = new LinkedHashMap<>(original.settings());
         forced.put(FLAG, "true");
+        new LabPreflight(lab).checkIdle(nodes);
+        progress.note("all other members are removed from the cluster, and keys that %s lacks are lost"
+                .formatted(node.name()));
         write(node, new NodeConf(forced));
         try (var _ = CtrlCHandler.interruptsThisThread(() -> {})) {
             try {
@@ -44,7 +49,7 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
 
     private void checkNoneRuns() {
         var running = lab.spec().nodes().stream()
-                .filter(it -> lab.process(it).isPresent())
+                .filter(it -> EndpointOwner.of(lab, it).process().isPresent())
                 .map(NodeSpec::name)
                 .toList();
         if (!running.isEmpty()) {

@@ -14,6 +14,7 @@ import turtlelab.drivers.machine.MachineDiagnosis;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
@@ -40,6 +41,15 @@ public final class HealthWaiter {
     private final ProgressReporter progress;
     private final Duration timeout;
 
+    /** Thrown if the nodes run but are not healthy in time, so that a caller can add what it knows of the cause. */
+    public static final class TimeoutException extends LabException {
+        private static final long serialVersionUID = 1;
+
+        private TimeoutException(String message) {
+            super(Kind.UNHEALTHY, message);
+        }
+    }
+
     public HealthWaiter(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
@@ -55,6 +65,8 @@ public final class HealthWaiter {
      */
     public void await(List<NodeSpec> nodes) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
+        var comparisonInterval = lab.driver().requestTimeout().multipliedBy(4);
+        var nextComparison = Deadline.in(comparisonInterval, lab.time());
         var awaited = nodes;
         int rounds = 0;
         while (rounds < ROUNDS) {
@@ -71,8 +83,11 @@ public final class HealthWaiter {
                 break;
             }
             rounds = 0;
+            if (deadline.isOver() || nextComparison.isOver()) { // no amount of waiting joins separate clusters
+                LabDiagnosis.requireOneCluster(lab, new ClusterProbe(lab).probeRoles());
+                nextComparison = Deadline.in(comparisonInterval, lab.time());
+            }
             if (deadline.isOver()) {
-                new ClusterProbe(lab).probeRoles().requireOneCluster(); // the better explanation
                 throw timedOut(probe);
             }
             lab.time().pause(pollInterval(lab.time().since(start), lab.driver().reservesAddresses()));
@@ -130,7 +145,7 @@ public final class HealthWaiter {
     private void showProgress(NodeReport report) {
         var name = report.node().name();
         switch (report.health()) {
-            case STOPPED, UNPROVISIONED, REMOVED -> progress.stage(name, "exited");
+            case STOPPED, UNPROVISIONED, UNSTARTED, REMOVED -> progress.stage(name, "exited");
             case HEALTHY -> progress.stage(name, "healthy");
             case UNHEALTHY -> progress.stage(name, "waiting for a leader");
             case CORRUPT -> throw LabException.unhealthy(name + " runs, but " + report.reason());
@@ -186,9 +201,8 @@ public final class HealthWaiter {
 
     private LabException timedOut(LabStatus probe) {
         var why = probe.reports().stream().map(this::explain).collect(Collectors.joining(System.lineSeparator()));
-        return LabException.unhealthy(
-                "the cluster is not healthy after %d s:%n%s%s%nTry `labctl status`, `labctl doctor`."
-                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
+        return new TimeoutException("the cluster is not healthy after %d s:%n%s%s"
+                .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
     }
 
     /** Members outside the lab count towards quorum too, and labctl does not start them. */

@@ -3,8 +3,8 @@ package turtlelab.labctl.lab.action;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.MembershipChanger;
 import turtlelab.common.client.RemoteMember;
@@ -51,21 +51,16 @@ record MemberEditor(LiveLab lab, NodeClient client) {
         return new MembershipChanger(client.gateway(), RetryLoop.untilDenied(lab.time(), timeout));
     }
 
-    /** The member at the node's peer URL, if the cluster has one. */
-    Optional<RemoteMember> member(NodeSpec node) {
-        var url = lab.urls(node).peer();
-        return client.members().orThrow().stream()
-                .filter(it -> it.peerUrls().contains(url))
-                .findFirst();
-    }
-
     /** The initial-cluster value for this joining node, including itself. */
-    String initialCluster(NodeSpec node) {
+    static String initialCluster(LiveLab lab, NodeSpec node, List<RemoteMember> members) {
         var own = lab.urls(node).peer();
+        var names = new HashSet<>(List.of(node.name()));
         var entries = new ArrayList<String>();
-        for (var member : client.members().orThrow()) {
+        for (var member : members) {
             if (!member.peerUrls().contains(own)) {
-                entries.add(member.entry(""));
+                // A name may be missing, or be there twice after a node has run on copied data.
+                boolean isUnique = !member.name().isEmpty() && names.add(member.name());
+                member.peerUrls().forEach(url -> entries.add((isUnique ? member.name() : member.hex()) + "=" + url));
             }
         }
         entries.add(node.name() + "=" + own);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.render.ProgressReporter;
@@ -60,6 +61,7 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
     }
 
     private boolean anyDied(List<NodeSpec> launched) {
-        return launched.stream().anyMatch(node -> lab.process(node).isEmpty());
+        return launched.stream()
+                .anyMatch(node -> EndpointOwner.of(lab, node).process().isEmpty());
     }
 }

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.status.LabMembership;
@@ -20,7 +19,7 @@ record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
 
     /** Does nothing unless one of the running nodes lists this one as its only unstarted member. */
     void configure(NodeSpec node, List<NodeSpec> running) {
-        if (running.isEmpty() || hasLog(node)) {
+        if (running.isEmpty() || lab.hasWal(node)) {
             return;
         }
         var conf = lab.conf(node);
@@ -33,14 +32,6 @@ record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
                 .filter(it -> awaitsOnly(node, it))
                 .findFirst()
                 .ifPresent(it -> write(node, conf, it));
-    }
-
-    private boolean hasLog(NodeSpec node) {
-        var wal = lab.driver().location(node).data().resolve("member/wal");
-        return lab.driver()
-                .shell(node)
-                .run(ShellCommand.of("test", "-e", wal.toString()))
-                .succeeded();
     }
 
     private boolean awaitsOnly(NodeSpec node, List<RemoteMember> members) {

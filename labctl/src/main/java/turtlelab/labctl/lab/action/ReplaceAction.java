@@ -1,7 +1,10 @@
 package turtlelab.labctl.lab.action;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.api.MachineLostException;
@@ -10,6 +13,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -50,7 +54,7 @@ public final class ReplaceAction {
      */
     public void run(NodeSpec node) throws InterruptedException {
         requireFullSpeed(node);
-        var status = new ClusterProbe(lab).settle();
+        var status = probeWithoutCopies(List.of(node));
         new LabPreflight(lab).checkIdle(List.of(node)); // before the member is removed
         var changer = new MemberEditor(lab, lab.client(contactNode(status, node)));
         remove(changer, status, node);
@@ -58,7 +62,10 @@ public final class ReplaceAction {
             stop(node);
             var learner = changer.add(node, true);
             progress.stage(node.name(), "learner added");
-            rejoin(node, changer.initialCluster(node));
+            rejoin(
+                    node,
+                    MemberEditor.initialCluster(
+                            lab, node, changer.client().members().orThrow()));
             changer.promote(learner, timeout);
             progress.stage(node.name(), "promoted to voter");
             new HealthWaiter(lab, progress, timeout).await(members(status, node));
@@ -74,7 +81,16 @@ public final class ReplaceAction {
      */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         nodes.forEach(this::requireFullSpeed);
-        removeMembers(nodes.stream().skip(1).toList());
+        if (nodes.size() > 1) {
+            new LabPreflight(lab).checkIdle(nodes);
+            if (nodes.containsAll(lab.spec().nodes())) {
+                throw LabException.refused("no node would keep the data: leave one out");
+            }
+            removeMembers(nodes);
+            for (var node : nodes) {
+                stop(node);
+            }
+        }
         for (var node : nodes) {
             run(node);
         }
@@ -83,7 +99,7 @@ public final class ReplaceAction {
     /** Only the first step: removes the nodes' members from the cluster. */
     public void removeMembers(List<NodeSpec> nodes) throws InterruptedException {
         for (var node : nodes) {
-            var status = new ClusterProbe(lab).settle();
+            var status = probeWithoutCopies(nodes);
             remove(new MemberEditor(lab, lab.client(contactNode(status, node))), status, node);
         }
     }
@@ -92,31 +108,43 @@ public final class ReplaceAction {
         lab.faultDaemon().requireFullSpeed("`labctl replace " + node.name() + "` would time out");
     }
 
-    /** Another active member, preferably the leader. */
+    /** Another voter that knows a leader: preferably the leader, and else one of the main cluster. */
     private static NodeSpec contactNode(LabStatus status, NodeSpec node) {
-        return status.leader().stream()
-                .filter(report -> !report.node().equals(node))
-                .findFirst()
-                .or(() -> others(status, node).stream()
-                        .filter(NodeReport::isActive)
-                        .findFirst())
-                .orElseThrow(() -> LabException.refused(("no other member of the cluster is there to take %s's data"
-                                + " from: see `labctl status`, and start the others with `labctl up`")
-                        .formatted(node.name())))
-                .node();
+        var others = new ArrayList<>(status.reports());
+        others.removeIf(it -> it.node().equals(node) || !it.knowsALeader() || it.isCopy());
+        others.removeIf(it ->
+                status.member(it.node()).filter(member -> !member.isVoter()).isPresent());
+        others.sort(Comparator.comparing((NodeReport it) -> status.isOutside(it.node()))
+                .thenComparing(it -> !status.leader().equals(Optional.of(it))));
+        if (others.isEmpty()) {
+            throw LabException.refused(("no other member of the cluster is there to take %s's data"
+                            + " from: see `labctl status`, and start the others with `labctl up`")
+                    .formatted(node.name()));
+        }
+        return others.getFirst().node();
     }
 
-    private static List<NodeReport> others(LabStatus status, NodeSpec node) {
-        return status.reports().stream()
-                .filter(report -> !report.node().equals(node))
-                .toList();
+    /** A node on another's data competes with that one for its messages, so it is stopped before anything is asked. */
+    private LabStatus probeWithoutCopies(List<NodeSpec> nodes) throws InterruptedException {
+        var status = new ClusterProbe(lab).settle();
+        var copies = nodes.stream().filter(it -> status.report(it).isCopy()).toList();
+        if (copies.isEmpty()) {
+            return status;
+        }
+        new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(copies);
+        return new ClusterProbe(lab).examine();
     }
 
     /** Removes the member and disarms its corruption alarm. */
     private void remove(MemberEditor changer, LabStatus status, NodeSpec node) throws InterruptedException {
         var client = changer.client();
         var membership = LabMembership.require(lab, contactNode(status, node));
-        var own = changer.member(node);
+        for (var other : status.members()) {
+            if (other.correctPeerUrl().isPresent() && !other.node().equals(Optional.of(node))) {
+                throw LabException.refused(LabDiagnosis.of(lab, status).explain(node.name() + " could not rejoin"));
+            }
+        }
+        var own = membership.memberOf(node);
         if (own.isPresent()) {
             var member = own.get();
             if (membership.isVoter(node)) {
@@ -131,7 +159,9 @@ public final class ReplaceAction {
 
     private void check(LabStatus status, NodeSpec node, LabMembership membership) {
         var up = status.reports().stream()
-                .filter(NodeReport::isActive)
+                .filter(it -> it.knowsALeader()
+                        && !it.isCopy()
+                        && status.isOutside(it.node()) == status.isOutside(membership.source()))
                 .map(NodeReport::node)
                 .toList();
         if (QuorumGuard.remove(membership.count(up), up.contains(node))
@@ -153,7 +183,7 @@ public final class ReplaceAction {
     private void rejoin(NodeSpec node, String cluster) throws InterruptedException {
         lab.create(List.of(node), progress::note);
         lab.wipe(node);
-        progress.stage(node.name(), "wiped");
+        progress.stage(node.name(), "wiped: its data is deleted");
         lab.createJoining(node, cluster);
         new StartAction(lab, progress, timeout).run(List.of(node));
     }
@@ -161,7 +191,8 @@ public final class ReplaceAction {
     /** The previously active members and the replaced node. */
     private static List<NodeSpec> members(LabStatus status, NodeSpec node) {
         return status.reports().stream()
-                .filter(report -> report.isActive() || report.node().equals(node))
+                .filter(report -> (report.knowsALeader() && !report.needsIntervention())
+                        || report.node().equals(node))
                 .map(NodeReport::node)
                 .toList();
     }

@@ -14,6 +14,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.NodeState;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
@@ -101,9 +102,11 @@ public final class StartAction {
         }
     }
 
-    private static Map<NodeSpec, NodeProcess> daemons(Map<NodeSpec, NodeState> states) {
+    private Map<NodeSpec, NodeProcess> daemons(Map<NodeSpec, NodeState> states) {
         var found = new HashMap<NodeSpec, NodeProcess>();
-        states.forEach((node, it) -> it.process().ifPresent(process -> found.put(node, process)));
+        states.forEach((node, it) -> it.process()
+                .or(() -> EndpointOwner.ofIdle(lab, node).process())
+                .ifPresent(process -> found.put(node, process)));
         return found;
     }
 

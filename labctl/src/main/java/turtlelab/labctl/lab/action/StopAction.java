@@ -7,6 +7,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.ProgressReporter;
@@ -63,7 +64,11 @@ public final class StopAction {
 
     private boolean stop(NodeSpec node) {
         if (!lab.signal(node, Signal.TERM)) {
-            progress.stage(node.name(), "not running");
+            var byHand = EndpointOwner.ofIdle(lab, node).process();
+            progress.stage(
+                    node.name(),
+                    byHand.map(it -> "started by hand, so left running: kill " + it.pid())
+                            .orElse("not running"));
             return true;
         }
         lab.signal(node, Signal.CONT); // a paused daemon handles SIGTERM only once resumed

@@ -22,6 +22,8 @@ import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabDiagnosis;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A real kube-apiserver that stores its objects in the lab, and optionally its controllers. */
@@ -81,7 +83,12 @@ public final class KubeControlPlane {
     }
 
     private void prepare(int port) throws InterruptedException {
-        if (new ClusterProbe(lab).settle().leader().isEmpty()) {
+        var cluster = new ClusterProbe(lab).settle();
+        if (cluster.reports().stream().anyMatch(NodeReport::isDisplaced)) {
+            throw LabException.refused(
+                    LabDiagnosis.of(lab, cluster).explain("Kubernetes would write to another cluster"));
+        }
+        if (cluster.leader().isEmpty()) {
             throw LabException.unhealthy("the lab has no leader: run `labctl up`, or see `labctl status`");
         }
         var check = new PortCheck(apiserver.name(), host(), port).check("choose another with --port");

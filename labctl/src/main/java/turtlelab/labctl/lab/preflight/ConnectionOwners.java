@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import turtlelab.common.base.Clock;
+import turtlelab.drivers.local.Lsof;
+import turtlelab.drivers.local.ProcSockets;
 
 /**
  * An index from loopback connections to the processes that opened them. Thread-safe.

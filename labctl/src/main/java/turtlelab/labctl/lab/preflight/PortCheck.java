@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.HostPorts;
+import turtlelab.drivers.local.PortListener;
 
 /**
  * A check that a port can be bound on an address.
@@ -22,7 +23,14 @@ public record PortCheck(String owner, String address, int port) {
         if (HostPorts.canListen(address, port)) {
             return Diagnostic.ok(what + " is free");
         }
-        var holder = PortHolder.of(new InetSocketAddress(address, port));
+        var listener = PortListener.at(new InetSocketAddress(address, port));
+        var holder = listener.map(PortHolder::of);
+        if (listener.filter(PortListener::isWildcard).isPresent()) { // no other address or seat would help
+            return Diagnostic.problem(
+                    "%s is held by %s, which listens on all addresses"
+                            .formatted(what, holder.orElseThrow().name()),
+                    holder.orElseThrow().fix() + (alternative.isEmpty() ? "" : ", or choose another port"));
+        }
         var fixes = Stream.concat(holder.map(PortHolder::fix).stream(), Stream.of(alternative));
         return Diagnostic.problem(
                 what + holder.map(it -> " is held by " + it.name()).orElse(" cannot be used"),

@@ -1,7 +1,6 @@
 package turtlelab.labctl.lab.preflight;
 
-import java.net.InetSocketAddress;
-import java.util.Optional;
+import turtlelab.drivers.local.PortListener;
 
 /**
  * The process that listens on a local port, as far as the system reveals it.
@@ -11,28 +10,9 @@ import java.util.Optional;
  */
 record PortHolder(String name, String fix) {
 
-    private static final String LISTENING = "0A";
-
-    /** The listener on this address or on the wildcard address. */
-    static Optional<PortHolder> of(InetSocketAddress address) {
-        if (!ProcSockets.areListed()) {
-            return Lsof.pids(address, "LISTEN").stream()
-                    .findFirst()
-                    .flatMap(ProcessHandle::of)
-                    .map(PortHolder::of);
-        }
-        var here = "(.*%s|0+:%04X)".formatted(ProcSockets.encode(address), address.getPort());
-        return ProcSockets.find(it -> it.state().equals(LISTENING) && it.local().matches(here))
-                .map(PortHolder::of);
-    }
-
-    private static PortHolder of(ProcSockets.Row socket) {
-        var otherUser = "a process of another user (uid %s)".formatted(socket.user());
-        return ProcessHandle.allProcesses()
-                .filter(it -> socket.isHeldBy(it.pid()))
-                .findFirst()
-                .map(PortHolder::of)
-                .orElseGet(() -> new PortHolder(otherUser, "ask them to stop it"));
+    static PortHolder of(PortListener listener) {
+        var otherUser = "a process of another user (uid %s)".formatted(listener.user());
+        return listener.process().map(PortHolder::of).orElseGet(() -> new PortHolder(otherUser, "ask them to stop it"));
     }
 
     private static PortHolder of(ProcessHandle process) {

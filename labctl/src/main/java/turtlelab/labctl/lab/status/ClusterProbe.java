@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
@@ -14,6 +15,7 @@ import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 
 /** The one way to find out the state of a lab's cluster. It asks all nodes concurrently. */
@@ -30,12 +32,9 @@ public record ClusterProbe(LiveLab lab) {
         return probe(lab.spec().nodes());
     }
 
-    /** Probes these nodes, and asks the others enough to tell whether all form one cluster. */
+    /** Takes a snapshot of all nodes, in which a read has confirmed the health of these. */
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
-        var all = new ArrayList<>(nodes);
-        lab.spec().nodes().stream().filter(it -> !nodes.contains(it)).forEach(all::add);
-        var compared = compare(InParallel.map(all, it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
-        return markRemoved(new LabStatus(compared.reports().subList(0, nodes.size()), compared.split()));
+        return compare(InParallel.map(lab.spec().nodes(), it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
     }
 
     /** Probes one node, without regard to the others. */
@@ -43,7 +42,7 @@ public record ClusterProbe(LiveLab lab) {
         try {
             var report = askStatus(node);
             return switch (report.health()) {
-                case STOPPED -> explainStop(node);
+                case STOPPED -> report.isDisplaced() ? report : explainStop(node);
                 case HEALTHY -> confirmByRead(report);
                 case UNREACHABLE ->
                     lab.client(node).healthError().toOptional().orElse("").contains(CORRUPT)
@@ -63,9 +62,18 @@ public record ClusterProbe(LiveLab lab) {
 
     /** Probes until a node reports that it leads and all running nodes have responded. */
     public LabStatus settle(Duration timeout) throws InterruptedException {
+        return probeUntil(LabStatus::isSettled, timeout);
+    }
+
+    /** Also gives the followers a few seconds to find that leader, for a verdict on the whole cluster. */
+    public LabStatus examine() throws InterruptedException {
+        return probeUntil(LabStatus::isStable, SETTLE_TIMEOUT);
+    }
+
+    private LabStatus probeUntil(Predicate<LabStatus> isFinal, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
         var status = probe();
-        while (!status.isSettled() && !deadline.isOver()) {
+        while (!isFinal.test(status) && !deadline.isOver()) {
             lab.time().pause(POLL_INTERVAL);
             status = probe();
         }
@@ -90,16 +98,27 @@ public record ClusterProbe(LiveLab lab) {
         return new LabStatus(InParallel.map(status.reports(), this::checkProcess), status.split());
     }
 
-    /**
-     * The membership from the node that has applied most: an isolated one may have missed a change.
-     */
+    /** The leader's member list, or else that of the node that has applied most: an isolated one may miss a change. */
     public Optional<LabMembership> fetchMembership(LabStatus status) {
-        return status.reports().stream()
-                .filter(it -> it.process().isPresent())
-                .sorted(Comparator.comparingLong(
-                        it -> -it.status().map(NodeStatus::appliedIndex).orElse(-1L)))
-                .flatMap(it -> LabMembership.fetch(lab, it.node()).stream())
-                .findFirst();
+        var sources = new ArrayList<>(status.reports());
+        sources.removeIf(it -> it.process().isEmpty() || status.isOutside(it.node()));
+        sources.sort(Comparator.comparing((NodeReport it) -> !status.leader().equals(Optional.of(it)))
+                .thenComparing(it -> it.health() == NodeHealth.PAUSED)
+                .thenComparingLong(
+                        it -> -it.status().map(NodeStatus::appliedIndex).orElse(-1L)));
+        for (var source : sources) {
+            var list = LabMembership.fetch(lab, source.node());
+            if (list.isEmpty() && source.status().isPresent()) { // the relay in front of its peer port may be down
+                list = lab.client(source.node())
+                        .members()
+                        .toOptional()
+                        .map(it -> new LabMembership(lab, source.node(), it));
+            }
+            if (list.isPresent()) {
+                return list;
+            }
+        }
+        return Optional.empty();
     }
 
     /** The number of clusters that the running nodes form, those without a client API included. */
@@ -128,14 +147,15 @@ public record ClusterProbe(LiveLab lab) {
                 nodes.stream().flatMap(Optional::stream).toList());
     }
 
-    private LabStatus compare(List<NodeReport> reports) {
-        return new LabStatus(
+    private LabStatus compare(List<NodeReport> reports) throws InterruptedException {
+        var split = ClusterSplit.find(
                 reports,
-                ClusterSplit.find(
-                        reports,
-                        node -> LabMembership.fetch(lab, node)
-                                .map(LabMembership::members)
-                                .orElse(List.of())));
+                node -> LabMembership.fetch(lab, node)
+                        .map(LabMembership::members)
+                        .orElse(List.of()));
+        var nodes = new LabStatus(reports, split);
+        var list = fetchMembership(nodes);
+        return list.isPresent() ? new MemberProbe(lab, list.get()).complete(nodes) : nodes;
     }
 
     private NodeReport tryAskStatus(NodeSpec node) {
@@ -147,7 +167,11 @@ public record ClusterProbe(LiveLab lab) {
     }
 
     private NodeReport askStatus(NodeSpec node) {
-        var process = lab.process(node);
+        var owner = EndpointOwner.of(lab, node);
+        if (owner instanceof EndpointOwner.Foreign) {
+            return NodeReport.ofDisplaced(node);
+        }
+        var process = owner.process();
         if (process.isEmpty()) {
             return NodeReport.of(node, NodeHealth.STOPPED, "it is not running");
         }
@@ -164,7 +188,7 @@ public record ClusterProbe(LiveLab lab) {
 
     private NodeReport confirmByRead(NodeReport report) {
         return lab.client(report.node()).health() instanceof NodeResult.Failure<Boolean>(var why)
-                ? report.with(NodeHealth.UNHEALTHY, why)
+                ? report.with(NodeHealth.UNHEALTHY, why.contains("NOSPACE") ? NodeReport.FULL : why)
                 : report;
     }
 
@@ -188,7 +212,7 @@ public record ClusterProbe(LiveLab lab) {
 
     private NodeReport checkProcess(NodeReport report) {
         try {
-            var process = lab.process(report.node());
+            var process = EndpointOwner.of(lab, report.node()).process();
             if (process.isEmpty()) {
                 return NodeReport.ofStopped(report.node(), Optional.empty());
             }
@@ -197,23 +221,5 @@ public record ClusterProbe(LiveLab lab) {
         } catch (MachineLostException e) {
             return NodeReport.ofLostMachine(report.node(), e);
         }
-    }
-
-    /** Marks unhealthy nodes that are no longer members. */
-    private LabStatus markRemoved(LabStatus status) {
-        var serving = status.reports().stream()
-                .filter(NodeReport::isHealthy)
-                .map(NodeReport::node)
-                .toList();
-        // With several serving clusters, a node that one does not list may belong to another.
-        if (status.allHealthy() || serving.isEmpty() || serving.stream().anyMatch(status::isOutside)) {
-            return status;
-        }
-        return LabMembership.fetch(lab, serving.getFirst())
-                .map(known -> status.reports().stream()
-                        .map(it -> it.withMembership(known))
-                        .toList())
-                .map(reports -> new LabStatus(reports, status.split()))
-                .orElse(status);
     }
 }

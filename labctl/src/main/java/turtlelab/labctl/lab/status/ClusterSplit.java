@@ -22,12 +22,8 @@ import turtlelab.drivers.api.NodeSpec;
  *
  * @param clusters the responding nodes; first the main cluster, the largest that has a leader
  */
-public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clusters, boolean sharesClusterId) {
-
-    private static final String RESTORE_AGAIN =
-            "save a snapshot of the node whose data you keep, then run `labctl down` and `labctl up --from FILE`."
-                    + " To restore by hand, give each node its own --name and --initial-advertise-peer-urls,"
-                    + " and all the same --initial-cluster";
+public record ClusterSplit(
+        String cause, boolean sharesMemberId, List<List<NodeSpec>> clusters, boolean sharesClusterId) {
 
     private static final Comparator<List<Node>> MAIN_CLUSTER_FIRST =
             Comparator.comparing((List<Node> it) -> leaders(it).isEmpty()).thenComparingInt(it -> -it.size());
@@ -81,14 +77,15 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
         twins.ifPresent(it -> causes.add(describeTwins(it)));
         var cause = causes.isEmpty() ? describeLeaders(clusters) : String.join(". ", causes);
         clusters.sort(MAIN_CLUSTER_FIRST);
-        var repair = twins.isPresent() ? RESTORE_AGAIN : describeReplacing(clusters);
+
         var clusterSpecs = new ArrayList<List<NodeSpec>>();
         for (var cluster : clusters) {
             clusterSpecs.add(cluster.stream()
                     .map(it -> Objects.requireNonNull(specs.get(it.name)))
                     .toList());
         }
-        return Optional.of(new ClusterSplit(cause, repair, List.copyOf(clusterSpecs), clusters.size() > byId.size()));
+        return Optional.of(
+                new ClusterSplit(cause, twins.isPresent(), List.copyOf(clusterSpecs), clusters.size() > byId.size()));
     }
 
     /** How many of these nodes are outside the main cluster. */
@@ -113,11 +110,6 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
     /** The responding nodes outside the main cluster. */
     public List<NodeSpec> outsiders() {
         return clusters.stream().skip(1).flatMap(List::stream).toList();
-    }
-
-    @Override
-    public String toString() {
-        return "%s%nfix: %s".formatted(cause, repair);
     }
 
     /**
@@ -191,13 +183,6 @@ public record ClusterSplit(String cause, String repair, List<List<NodeSpec>> clu
                                 ? "each lead in term " + terms.getFirst()
                                 : "each lead a different member list",
                         clusters.stream().map(ClusterSplit::names).collect(Collectors.joining("; ")));
-    }
-
-    private static String describeReplacing(List<List<Node>> clusters) {
-        var commands =
-                clusters.stream().skip(1).flatMap(List::stream).map(it -> "`labctl replace %s`".formatted(it.name));
-        return "to keep the cluster of %s, copy the keys that only the others have, then run %s"
-                .formatted(names(clusters.getFirst()), commands.collect(Collectors.joining(" and ")));
     }
 
     private static String names(List<Node> nodes) {

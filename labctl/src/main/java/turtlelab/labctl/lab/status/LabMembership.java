@@ -30,6 +30,9 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
 
     /** The membership according to this node; empty if it does not report one. */
     public static Optional<LabMembership> fetch(LiveLab lab, NodeSpec source) {
+        if (lab.isDisplaced(source)) {
+            return Optional.empty();
+        }
         return port(lab, source)
                 .members()
                 .filter(members -> !members.isEmpty())
@@ -63,8 +66,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
         if (its.isEmpty() || ours.isEmpty() || its.equals(ours)) {
             return Optional.empty();
         }
-        return Optional.of("%s, %s, and %s to %s: see `labctl doctor`"
-                .formatted(OTHER_CLUSTER, its.get(), source.name(), ours.get()));
+        return Optional.of("%s, %s, and %s to %s".formatted(OTHER_CLUSTER, its.get(), source.name(), ours.get()));
     }
 
     /**
@@ -112,11 +114,11 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
                 .toList();
     }
 
-    /** The input of the quorum guard, given the lab's healthy nodes. */
-    public Voters count(List<NodeSpec> healthy) {
+    /** The input of the quorum guard, given the nodes that vote. */
+    public Voters count(List<NodeSpec> voting) {
         int started = (int) voters().stream().filter(it -> !it.name().isEmpty()).count();
         return new Voters(
-                started, voters().size() - started, runningVoters(healthy).size());
+                started, voters().size() - started, runningVoters(voting).size());
     }
 
     /** The same for the given numbers of running and total voters. */
@@ -138,13 +140,37 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
                         .isPresent());
     }
 
-    /**
-     * Matches by name; a member that has not published one matches by the address or host name in
-     * its URL.
-     */
     private boolean matches(RemoteMember member, NodeSpec node) {
-        return member.name().equals(node.name())
-                || member.peerUrls().contains(lab.urls(node).peer())
+        return nodeOf(member).equals(Optional.of(node));
+    }
+
+    /** The member that this node is meant to run. */
+    public Optional<RemoteMember> memberOf(NodeSpec node) {
+        return members.stream().filter(it -> matches(it, node)).findFirst();
+    }
+
+    /**
+     * The node that is meant to run this member. The peer URL decides, since a node on copied data publishes its name
+     * for another member. A member that is listed at no node's URL is matched by its name.
+     */
+    public Optional<NodeSpec> nodeOf(RemoteMember member) {
+        if (members.size() == 1 && member.name().equals(source.name())) {
+            return Optional.of(source);
+        }
+        var nodes = lab.spec().nodes();
+        var byUrl = nodes.stream().filter(it -> isListedAt(member, it)).findFirst();
+        if (byUrl.isPresent()) {
+            return byUrl;
+        }
+        return nodes.stream()
+                .filter(it -> it.name().equals(member.name()))
+                .filter(it -> members.stream().noneMatch(other -> isListedAt(other, it)))
+                .findFirst();
+    }
+
+    /** A node that was found by DNS has its host name in the URL. */
+    boolean isListedAt(RemoteMember member, NodeSpec node) {
+        return member.peerUrls().contains(lab.urls(node).peer())
                 || member.peerUrls().stream().anyMatch(it -> it.contains("/" + node.name() + "."));
     }
 

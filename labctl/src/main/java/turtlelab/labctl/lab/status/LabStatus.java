@@ -3,23 +3,41 @@ package turtlelab.labctl.lab.status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabException;
 
 /**
- * A snapshot of a lab's cluster, taken by {@link ClusterProbe}.
+ * A snapshot of a lab's cluster, taken by {@link ClusterProbe}. It defines two words. A <em>healthy</em> member serves
+ * clients. A <em>voting</em> member is a voter that follows the leader or leads, even if an alarm makes it unhealthy.
  *
  * @param split present if the nodes do not form one cluster
+ * @param members the member list of the main cluster; empty if no node has told it
  */
-public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) {
-
+public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, List<MemberReport> members) {
     public LabStatus {
         reports = List.copyOf(reports);
+        members = List.copyOf(members);
+    }
+
+    /** A snapshot without the member list. */
+    LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) {
+        this(reports, split, List.of());
     }
 
     /** Whether the nodes form one cluster, all of whose members are healthy. */
     public boolean isHealthy() {
-        return split.isEmpty() && !members().isEmpty() && members().stream().allMatch(NodeReport::isHealthy);
+        return !members.isEmpty()
+                && members.stream().allMatch(MemberReport::isHealthy)
+                && areHealthy(reports.stream().map(NodeReport::node).toList());
+    }
+
+    /** Whether there is one cluster, and those of these nodes that are its members are healthy. */
+    public boolean areHealthy(List<NodeSpec> nodes) {
+        var chosen =
+                memberNodes().stream().filter(it -> nodes.contains(it.node())).toList();
+        return split.isEmpty() && !chosen.isEmpty() && chosen.stream().allMatch(NodeReport::isHealthy);
     }
 
     /** Whether every node is healthy on its own, in whatever cluster. */
@@ -28,10 +46,26 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) 
     }
 
     /** The nodes that are not known to be removed. */
-    public List<NodeReport> members() {
+    public List<NodeReport> memberNodes() {
         return reports.stream()
                 .filter(report -> report.health() != NodeHealth.REMOVED)
                 .toList();
+    }
+
+    /** The members that are no nodes of the lab. */
+    public List<MemberReport> otherMembers() {
+        return members.stream().filter(it -> it.node().isEmpty()).toList();
+    }
+
+    public NodeReport report(NodeSpec node) {
+        return reports.stream().filter(it -> it.node().equals(node)).findFirst().orElseThrow();
+    }
+
+    /** The node's entry in the member list. */
+    public Optional<MemberReport> member(NodeSpec node) {
+        return members.stream()
+                .filter(it -> it.node().equals(Optional.of(node)))
+                .findFirst();
     }
 
     /** The node that leads in the highest term; of separate clusters, that of the main one. */
@@ -41,19 +75,98 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) 
                 .max(Comparator.comparingLong(NodeReport::term));
     }
 
+    /** The status of the leader that this one names, if that responds and agrees that it leads. */
+    public Optional<NodeStatus> leaderOf(NodeStatus own) {
+        return responses(reports)
+                .filter(it -> it.isLeader() && it.memberId() == own.leader())
+                .findFirst();
+    }
+
+    /** The leader of the main cluster, which may be no node of the lab. */
+    private Optional<NodeStatus> mainLeader() {
+        return responses(leader().stream().toList())
+                .filter(NodeStatus::isLeader)
+                .max(Comparator.comparingLong(NodeStatus::term));
+    }
+
+    private Stream<NodeStatus> responses(List<NodeReport> nodes) {
+        return Stream.concat(
+                        nodes.stream().map(NodeReport::status),
+                        otherMembers().stream().map(MemberReport::status))
+                .flatMap(Optional::stream);
+    }
+
+    public boolean hasLeader() {
+        return mainLeader().isPresent();
+    }
+
+    public boolean isVoting(MemberReport member) {
+        return member.isVoter()
+                && hasLeader()
+                && member.status().map(NodeStatus::leader).equals(mainLeader().map(NodeStatus::memberId));
+    }
+
+    /** The counts for the quorum guard. */
+    public Voters voters() {
+        var voters = members.stream().filter(MemberReport::isVoter).toList();
+        int started = (int) voters.stream().filter(it -> it.member().started()).count();
+        return new Voters(started, voters.size() - started, (int)
+                voters.stream().filter(this::isVoting).count());
+    }
+
+    public int learnerCount() {
+        return members.size() - voters().count();
+    }
+
+    /** The quorum arithmetic in one sentence; empty without a member list. */
+    public Optional<String> describeQuorum() {
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        var voters = voters();
+        if (voters.hasQuorum()) {
+            return Optional.of(
+                    "%s, so %s may fail.".formatted(voters, voters.tolerance() == 0 ? "none" : voters.tolerance()));
+        }
+        long running = members.stream().filter(it -> it.isVoter() && runs(it)).count();
+        var cause =
+                running < voters.quorum() ? ", since only %d %s".formatted(running, running == 1 ? "runs" : "run") : "";
+        return Optional.of("%s%s: writes fail.".formatted(voters, cause));
+    }
+
+    /** Whether this very member runs. An etcd that was started without a quorum runs, but answers no client. */
+    boolean runs(MemberReport member) {
+        if (member.status().isPresent()) {
+            return true;
+        }
+        return member.node()
+                .map(this::report)
+                .filter(it -> it.health() == NodeHealth.UNREACHABLE && !it.hasLostMachine())
+                .isPresent();
+    }
+
     /** Whether the node belongs to another cluster than the main one. */
     public boolean isOutside(NodeSpec node) {
         return split.filter(it -> it.outsiders().contains(node)).isPresent();
     }
 
-    /** Throws a {@link LabException} with cause and repair if the nodes do not form one cluster. */
-    public void requireOneCluster() {
-        if (split.isPresent()) {
-            throw LabException.unhealthy(split.get().toString());
-        }
+    public boolean hasRunningNode() {
+        return reports.stream().anyMatch(it -> it.process().isPresent());
     }
 
+    /** Whether no election and no start is under way, so that another snapshot would tell no more. */
     boolean isSettled() {
-        return leader().isPresent() && reports.stream().noneMatch(it -> it.health() == NodeHealth.UNREACHABLE);
+        return !hasRunningNode()
+                || (hasLeader() && reports.stream().noneMatch(it -> it.health() == NodeHealth.UNREACHABLE));
+    }
+
+    /** Whether, besides, every running node has found a leader, or never will. */
+    boolean isStable() {
+        return isSettled()
+                && reports.stream()
+                        .noneMatch(it -> it.health() == NodeHealth.UNHEALTHY
+                                && !it.isFull()
+                                && !it.needsIntervention()
+                                && !isOutside(it.node()));
     }
 }

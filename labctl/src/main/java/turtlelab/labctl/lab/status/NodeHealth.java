@@ -19,7 +19,9 @@ public enum NodeHealth {
     /** It has no daemon: never started, stopped, killed or died. */
     STOPPED,
     /** It has not been fully provisioned. */
-    UNPROVISIONED;
+    UNPROVISIONED,
+    /** It was added as a member, has never run, and is no node of the lab. */
+    UNSTARTED;
 
     @Override
     public String toString() {

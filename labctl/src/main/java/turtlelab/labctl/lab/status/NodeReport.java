@@ -14,6 +14,11 @@ import turtlelab.drivers.api.NodeSpec;
 public record NodeReport(
         NodeSpec node, NodeHealth health, String reason, Optional<NodeProcess> process, Optional<NodeStatus> status) {
 
+    static final String FULL = "the database is full";
+
+    private static final String CORRUPT = "its data differs from the others'";
+    private static final String COPY = "it runs on the data of ";
+    private static final String DISPLACED = "another program answers at its address";
     private static final String EXITED = "it exited with an error: ";
 
     static NodeReport of(NodeSpec node, NodeHealth health, String reason) {
@@ -22,14 +27,51 @@ public record NodeReport(
 
     /** A node is healthy if its status shows no problem. */
     public static NodeReport of(NodeSpec node, NodeStatus status) {
-        var report = new NodeReport(node, NodeHealth.HEALTHY, "", Optional.empty(), Optional.of(status));
-        if (!status.knowsALeader()) {
-            return report.with(NodeHealth.UNHEALTHY, "it knows no leader");
+        var problem = findProblem(status.knowsALeader(), Optional.of(status));
+        var health = problem.isEmpty() ? NodeHealth.HEALTHY : NodeHealth.UNHEALTHY;
+        var report = new NodeReport(node, health, problem, Optional.empty(), Optional.of(status));
+        return problem.equals(CORRUPT) ? report.asCorrupt() : report;
+    }
+
+    /** Why a node that responds is not healthy; empty if it is. The view learns of a leader before the status does. */
+    public static String findProblem(boolean knowsALeader, Optional<NodeStatus> status) {
+        if (!knowsALeader) {
+            return "it knows no leader";
         }
-        if (status.isCorrupt()) {
-            return report.asCorrupt();
+        if (status.filter(NodeStatus::isCorrupt).isPresent()) {
+            return CORRUPT;
         }
-        return status.isFull() ? report.with(NodeHealth.UNHEALTHY, "the database is full") : report;
+        return status.filter(NodeStatus::isFull).isPresent() ? FULL : "";
+    }
+
+    static NodeReport ofDisplaced(NodeSpec node) {
+        return of(node, NodeHealth.STOPPED, DISPLACED);
+    }
+
+    /** Whether another program answers at its address. */
+    public boolean isDisplaced() {
+        return reason.equals(DISPLACED);
+    }
+
+    NodeReport asCopyOf(String other) {
+        return with(NodeHealth.UNHEALTHY, COPY + other);
+    }
+
+    /** Whether it runs under the member ID of another node. */
+    public boolean isCopy() {
+        return reason.startsWith(COPY);
+    }
+
+    boolean isInOtherCluster() {
+        return reason.startsWith(LabMembership.OTHER_CLUSTER);
+    }
+
+    public boolean hasLostMachine() {
+        return health == NodeHealth.UNREACHABLE && process.isEmpty();
+    }
+
+    boolean hasCertificateError() {
+        return reason.matches(".*(x509|tls): .*");
     }
 
     static NodeReport ofStopped(NodeSpec node, Optional<String> exitError) {
@@ -51,14 +93,13 @@ public record NodeReport(
     NodeReport asCorrupt() {
         return with(
                 NodeHealth.CORRUPT,
-                "its data differs from the others', and it rejects requests: "
-                        + "run `labctl replace %s`".formatted(node.name()));
+                CORRUPT + ", and it rejects requests: run `labctl replace %s`".formatted(node.name()));
     }
 
     /** Reclassifies an unhealthy node that is not a member of the cluster. */
     NodeReport withMembership(LabMembership known) {
         return switch (health) {
-            case STOPPED, UNREACHABLE, UNHEALTHY -> known.has(node) ? this : asNonMember(known);
+            case STOPPED, UNREACHABLE, UNHEALTHY -> known.has(node) || isDisplaced() ? this : asNonMember(known);
             default -> this;
         };
     }
@@ -75,13 +116,6 @@ public record NodeReport(
         return reason.startsWith(EXITED);
     }
 
-    /** What to do about a node that {@link #hasFailed}. */
-    public String failureFix() {
-        var fix = "remove the cause and run `labctl start %1$s`; if it is the node's data, run `labctl replace %1$s`,"
-                + " or without a quorum of other members restore a snapshot";
-        return fix.formatted(node.name());
-    }
-
     /** Its term; 0 if unknown. */
     public long term() {
         return status.map(NodeStatus::term).orElse(0L);
@@ -92,23 +126,25 @@ public record NodeReport(
         return hasFailed()
                 || health == NodeHealth.CORRUPT
                 || health == NodeHealth.REMOVED
-                || (health == NodeHealth.UNREACHABLE && process.isEmpty()) // its machine is down
-                || reason.startsWith(LabMembership.OTHER_CLUSTER)
-                || reason.matches(".*(x509|tls): .*");
+                || hasLostMachine()
+                || isInOtherCluster()
+                || isCopy()
+                || isDisplaced()
+                || hasCertificateError();
     }
 
     public boolean isHealthy() {
         return health == NodeHealth.HEALTHY;
     }
 
-    /** Whether it participates in consensus, healthy or not. */
-    public boolean isActive() {
+    /** Whether it knows a leader, in whatever cluster. */
+    public boolean knowsALeader() {
         return status.filter(NodeStatus::knowsALeader).isPresent();
     }
 
     /** Whether writes are blocked until space is freed and the alarm is disarmed. */
     public boolean isFull() {
-        return status.filter(NodeStatus::isFull).isPresent();
+        return reason.equals(FULL) || status.filter(NodeStatus::isFull).isPresent();
     }
 
     public boolean isLeader() {
@@ -120,7 +156,7 @@ public record NodeReport(
         return status.map(NodeReport::role).orElse("-");
     }
 
-    private static String role(NodeStatus status) {
+    static String role(NodeStatus status) {
         if (status.isLearner()) {
             return "learner";
         }

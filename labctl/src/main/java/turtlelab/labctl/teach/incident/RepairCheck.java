@@ -37,17 +37,15 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
         if (healthy.stream().noneMatch(it -> new ShopStore(lab.client(it)).put("shop/open", "yes"))) {
             return failed("Service is not back: no turtle acknowledges a write.");
         }
-        var problem = exercise.findProblem().or(() -> redundancyProblem(lab, status, healthy));
+        var problem = exercise.findProblem().or(() -> redundancyProblem(status));
         return problem.isPresent() ? failed(problem.get()) : ofOrders(lab, orderLog, healthy);
     }
 
-    private static Optional<String> redundancyProblem(LiveLab lab, LabStatus status, List<NodeSpec> healthy) {
-        var client = lab.client(healthy.getFirst());
-        var members = client.members().toOptional().orElse(List.of());
-        if (!status.isHealthy() || healthy.size() < members.size()) {
+    private static Optional<String> redundancyProblem(LabStatus status) {
+        if (!status.isHealthy()) {
             return Optional.of("Writes are acknowledged, but not every member is healthy.");
         }
-        return members.stream().filter(it -> !it.learner()).count() < MIN_VOTERS
+        return status.voters().count() < MIN_VOTERS
                 ? Optional.of("Writes are acknowledged, but it takes three voters to tolerate a failure.")
                 : Optional.empty();
     }

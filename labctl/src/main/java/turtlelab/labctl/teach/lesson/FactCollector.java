@@ -50,8 +50,11 @@ final class FactCollector {
         var node = report.node();
         var process = report.process();
         var status = report.status();
-        if (report.health() == NodeHealth.STOPPED) {
+        if (report.health() == NodeHealth.STOPPED || (report.health() == NodeHealth.REMOVED && process.isEmpty())) {
             put(LabFact.EXIT_ERROR.key(node.name()), LabProvider.of(lab).readExitError(node));
+        }
+        if (report.knowsALeader() && !report.isHealthy()) {
+            facts.put(LabFact.UNHEALTHY.key(node.name()), report.reason());
         }
         put(LabFact.PID.key(node.name()), process.map(NodeProcess::pid));
         put(LabFact.VERSION.key(node.name()), status.map(NodeStatus::version));
@@ -59,7 +62,8 @@ final class FactCollector {
 
     void addSplit(LabStatus status) {
         status.split().ifPresent(split -> {
-            facts.put(LabFact.SPLIT.key(), split.cause() + "; " + split.repair());
+            var fix = LabProvider.of(lab).diagnose(status).fix();
+            facts.put(LabFact.SPLIT.key(), split.cause() + (fix.isEmpty() ? "" : "; " + fix));
             split.outsiders().forEach(it -> facts.put(LabFact.OUTSIDER.key(it.name()), "yes"));
         });
     }

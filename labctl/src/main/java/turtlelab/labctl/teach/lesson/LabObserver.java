@@ -8,13 +8,12 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.client.NodeStatus;
-import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 
@@ -50,7 +49,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
         collector.addSplit(status);
         var leader = status.leader().map(NodeReport::node);
         var reader = new LiveLabReader(lab, status, scratch);
-        var source = reader.source();
+
         var keys = collector.addStore(reader);
         var faults = new FaultStore(lab.faultDaemon()).effective();
         collector.addFaults(faults);
@@ -61,7 +60,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
                         .map(it -> node(lab, it.node(), state(it, status), it.term()))
                         .toList(),
                 leader.map(NodeSpec::name).orElse(""),
-                source.map(it -> members(it.node())).orElse(List.of()),
+                status.members().stream().map(LabObserver::member).toList(),
                 lesson.checks(CheckKeyword.CLUSTERS) ? probe.countClusters(status) : 0,
                 faults.faults().stream().map(Fault::words).toList(),
                 keys,
@@ -80,26 +79,16 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
     }
 
     private static ObservedLab.State following(NodeStatus own, LabStatus all) {
-        return all.reports().stream()
-                .flatMap(it -> it.status().stream())
-                .filter(it -> it.isLeader() && it.memberId() == own.leader() && !own.isCorrupt())
+        return all.leaderOf(own)
+                .filter(_ -> !own.isCorrupt())
                 .map(it -> own.appliedIndex() < it.commitIndex() ? ObservedLab.State.BEHIND : ObservedLab.State.CURRENT)
-                .findFirst()
                 .orElse(ObservedLab.State.LOST);
     }
 
-    private List<ObservedLab.Member> members(NodeSpec source) {
-        return LabMembership.fetch(lab, source).map(LabMembership::members).orElse(List.of()).stream()
-                .map(it -> new ObservedLab.Member(it.hex(), name(it), it.learner()))
-                .toList();
-    }
-
-    private String name(RemoteMember member) {
-        return lab.spec().nodes().stream()
-                .filter(it -> member.peerUrls().contains(lab.urls(it).peer()))
-                .map(NodeSpec::name)
-                .findFirst()
-                .orElse(member.name());
+    private static ObservedLab.Member member(MemberReport report) {
+        var member = report.member();
+        return new ObservedLab.Member(
+                member.hex(), report.node().map(NodeSpec::name).orElse(member.name()), member.learner());
     }
 
     private long writeMillis(NodeSpec leader) {

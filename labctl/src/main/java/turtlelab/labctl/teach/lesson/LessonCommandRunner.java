@@ -18,6 +18,7 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.command.AllowList;
 import turtlelab.labctl.teach.command.CommandProfile;
@@ -78,7 +79,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
                 .check(args, input, isReal ? Map.of("ETCDCTL_API", "3") : Map.of());
         var command = allowed.command();
         if (command.needsLab()) {
-            var _ = lab();
+            LabProvider.of(lab()).requireOwnEndpoints();
         }
         if (programs.target().onMachines()
                 && (command.has(CommandTrait.DESTROYS_MACHINES)

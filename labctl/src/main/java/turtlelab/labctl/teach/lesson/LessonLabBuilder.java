@@ -219,7 +219,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     private void transferLeadership(String name) throws InterruptedException {
         var deadline = Deadline.in(LessonLineRunner.TIMEOUT, host.time());
         var state = runner.checker().observe(runner.lesson(), false);
-        while (!state.leader().equals(name) || !state.node(name).orElseThrow().isHealthy()) {
+        while (!state.leader().equals(name) || !state.node(name).orElseThrow().hasLeader()) {
             if (deadline.isOver()) {
                 throw failed(name + " does not become the leader");
             }

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.auto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,10 +142,10 @@ class AutoCommandIT {
         assertThat(auto("explain").out())
                 .contains("step: nominate h2, since 1 of 3 members (term 2)")
                 .contains("guard: 1 voter needs 1")
-                .contains("members: 1 voter needs 1 for a quorum; 1 is healthy")
+                .contains("members: 1 voter needs 1 for a quorum; 1 is voting")
                 .contains("h1 (member)", "h3 (penalised)");
         assertThat(auto("explain", "--json").out())
-                .contains("\"sums\":\"1 voter needs 1 for a quorum; 1 is healthy\"")
+                .contains("\"sums\":\"1 voter needs 1 for a quorum; 1 is voting\"")
                 .contains("\"wanted\":", "\"hosts\":{", "\"step\":\"nominate h2\"");
     }
 

@@ -38,9 +38,9 @@ class QuorumCommandIT {
         var labctlRun = quorum("--members", "5", "--down", "2", "--add", "1");
         assertThat(labctlRun.exitCode()).isEqualTo(2);
         assertThat(labctlRun.out())
-                .contains("5 voters need 3 for a quorum; 3 are healthy: writes go on, 0 more")
+                .contains("5 voters need 3 for a quorum; 3 are voting: writes go on, 0 more")
                 .contains("add a voter: NOT safe.")
-                .contains("6 voters need 4; if it never starts 3 are healthy")
+                .contains("6 voters need 4; if it never starts 3 are voting")
                 .contains("instead: bring a dead member back");
     }
 
@@ -89,7 +89,7 @@ class QuorumCommandIT {
         var one = whatIf("kill", "turtle2");
         assertThat(one.exitCode()).as(one.err()).isZero();
         assertThat(one.out())
-                .contains("kill turtle2: safe. 3 voters need 2 for a quorum; 3 are healthy.")
+                .contains("kill turtle2: safe. 3 voters need 2 for a quorum; 3 are voting.")
                 .contains("warning: no further failure is tolerated then");
         var two = whatIf("kill", "turtle2", "leader");
         assertThat(two.exitCode()).isEqualTo(2);

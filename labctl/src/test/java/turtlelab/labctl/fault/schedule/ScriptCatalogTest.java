@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.quorum.Voters;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.TargetResolver;
@@ -29,7 +30,7 @@ class ScriptCatalogTest {
     }
 
     private static RandomScript random(long seed) {
-        return new RandomScript(seed, Duration.ofMinutes(5), _ -> true);
+        return new RandomScript(seed, Duration.ofMinutes(5), Voters.of(3, 0), _ -> true);
     }
 
     @Test
@@ -88,7 +89,7 @@ class ScriptCatalogTest {
     @Test
     void randomFaultsEndWithAQuietPeriod() {
         for (int seed = 0; seed < 20; seed++) {
-            for (var step : new RandomScript(seed, Duration.ofSeconds(60), _ -> true)
+            for (var step : new RandomScript(seed, Duration.ofSeconds(60), Voters.of(3, 0), _ -> true)
                     .script()
                     .steps()) {
                 assertThat(step.at().plus(step.spec().orElseThrow().duration().orElse(Duration.ZERO)))

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.TestNetwork;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -21,9 +23,11 @@ import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests with real etcd processes that labctl's assumptions about nodes also hold for etcd. */
@@ -56,8 +60,7 @@ class EtcdLabIT {
     void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
         assertThat(new ClusterProbe(lab).settle(TIMEOUT).leader()).isPresent();
-        var second = new AddNodeAction(lab, ProgressReporter.silent(), AddNodeAction.Options.learnerFirst(TIMEOUT))
-                .run("turtle2");
+        var second = new LabProvider(lab, ProgressReporter.silent(), TIMEOUT).add("turtle2", true, Duration.ZERO);
         eventually("all nodes are healthy", () -> new ClusterProbe(lab).probe(), LabStatus::allHealthy);
 
         var kill = new KillFault(lab, second);
@@ -81,7 +84,7 @@ class EtcdLabIT {
         var leader =
                 new ClusterProbe(lab).settle(TIMEOUT).leader().orElseThrow().node();
         var changer = new MemberEditor(lab, lab.client(leader));
-        changer.remove(changer.member(node).orElseThrow());
+        changer.remove(findMember(changer, node));
         var added = changer.add(node, false);
 
         new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(node));
@@ -89,6 +92,12 @@ class EtcdLabIT {
         eventually("all nodes are healthy", () -> new ClusterProbe(lab).probe(), LabStatus::allHealthy);
         assertThat(faults.active()).isEmpty();
         faults.healOwn();
-        assertThat(changer.member(node).orElseThrow().id()).isEqualTo(added.id());
+        assertThat(findMember(changer, node).id()).isEqualTo(added.id());
+    }
+
+    private static RemoteMember findMember(MemberEditor changer, NodeSpec node) {
+        return new LabMembership(changer.lab(), node, changer.client().members().orThrow())
+                .memberOf(node)
+                .orElseThrow();
     }
 }

@@ -1,7 +1,6 @@
 package turtlelab.labctl.lab.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,9 +61,8 @@ class ClusterSplitTest {
             }
             var status = status();
             assertThat(status.allHealthy()).isTrue();
-            assertThat(status.isHealthy()).as("seed %d", seed).isFalse();
+            assertThat(status.areHealthy(nodes)).as("seed %d", seed).isFalse();
             assertThat(status.split().orElseThrow().clusters()).hasSize(number);
-            assertThatThrownBy(status::requireOneCluster).hasMessageContaining("fix: ");
         }
     }
 
@@ -120,8 +118,6 @@ class ClusterSplitTest {
         report(nodes.get(1), 1, 2, 3, 2, LongStream.of(1, 2, 3));
         report(nodes.get(2), 1, 3, 3, 2, LongStream.of(1, 2, 3));
         assertThat(status().leader().orElseThrow().node().name()).isEqualTo("turtle3");
-        assertThat(status().split().orElseThrow().repair())
-                .contains("cluster of turtle2, turtle3")
-                .endsWith("`labctl replace turtle1`");
+        assertThat(status().split().orElseThrow().outsiders()).containsExactly(nodes.getFirst());
     }
 }

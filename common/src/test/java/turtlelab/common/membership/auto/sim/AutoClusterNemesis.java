@@ -100,7 +100,7 @@ final class AutoClusterNemesis {
                 .filter(it -> it.host() == host)
                 .findFirst();
         var votes = member.filter(it -> !it.learner() && it.alive()).isPresent();
-        var healthy = now.healthy() - (votes ? 1 : 0);
+        var healthy = now.voting() - (votes ? 1 : 0);
         if (member.isEmpty()) {
             return true;
         }

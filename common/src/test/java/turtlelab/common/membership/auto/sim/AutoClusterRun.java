@@ -62,7 +62,7 @@ record AutoClusterRun(List<String> trace, Set<String> killed) {
 
     private static void verify(SimAutoCluster autoCluster, int size) {
         var voters = autoCluster.voters();
-        if (voters.count() != size || voters.healthy() != size || autoCluster.members.size() != size) {
+        if (voters.count() != size || voters.voting() != size || autoCluster.members.size() != size) {
             throw new SimInvariantException("%d members wanted, but %s".formatted(size, voters));
         }
         var members =

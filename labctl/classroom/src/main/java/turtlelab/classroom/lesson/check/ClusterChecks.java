@@ -69,7 +69,7 @@ final class ClusterChecks {
     static CheckResult testHealthy(CheckContext context, String amount) {
         var lab = context.lab();
         boolean countsAll = context.has(CheckKeyword.CLUSTERS);
-        var names = lab.names(it -> it.isHealthy()
+        var names = lab.names(it -> lab.isHealthy(it)
                 && (countsAll || lab.fact(LabFact.OUTSIDER, it.name()).isEmpty()));
         return explain(lab, CheckResult.ofCount("healthy", names, amount));
     }
@@ -152,7 +152,7 @@ final class ClusterChecks {
             case "running" -> node.anyMatch(ObservedLab.Node::runs);
             case "stopped" -> node.anyMatch(it -> it.state() == ObservedLab.State.STOPPED);
             case "paused" -> node.anyMatch(it -> it.state() == ObservedLab.State.PAUSED);
-            case "healthy" -> node.anyMatch(ObservedLab.Node::isHealthy);
+            case "healthy" -> node.anyMatch(lab::isHealthy);
             case "isolated" -> lab.fact(LabFact.CUT, name).equals(Optional.of("both"));
             case "cut-in" -> lab.fact(LabFact.CUT, name).equals(Optional.of("in"));
             case "slow" -> lab.fact(LabFact.SLOW_DISK, name).isPresent();
@@ -171,7 +171,8 @@ final class ClusterChecks {
             case STOPPED -> "is stopped";
             case PAUSED -> "is paused";
             case LOST -> "has no leader or does not respond";
-            case BEHIND, CURRENT -> "is healthy";
+            case BEHIND, CURRENT ->
+                lab.fact(LabFact.UNHEALTHY, name).map("is unhealthy: "::concat).orElse("is healthy");
         });
         var role = lab.member(name).map(it -> (it.learner() ? "learner " : "voter ") + it.id());
         return "%s (%s) %s".formatted(name, role.orElse("not listed as a member"), state.orElse("does not exist"))

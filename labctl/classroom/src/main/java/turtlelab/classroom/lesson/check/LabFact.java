@@ -11,6 +11,8 @@ public enum LabFact {
     VERSION("version"),
     /** By node: the error that ended it, while it is stopped. */
     EXIT_ERROR("exit-error"),
+    /** By node: why it is not healthy although it has a leader. */
+    UNHEALTHY("unhealthy"),
     /** Cause and repair, if the nodes do not form one cluster. */
     SPLIT("split"),
     /** By node: present if it belongs to another cluster than the main one. */

@@ -107,7 +107,7 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
             case "leader" -> lab.node(lab.leader());
             case "follower" ->
                 lab.nodes().stream()
-                        .filter(it -> it.isHealthy() && !it.name().equals(lab.leader()))
+                        .filter(it -> it.hasLeader() && !it.name().equals(lab.leader()))
                         .findFirst();
             default -> lab.node(name);
         };

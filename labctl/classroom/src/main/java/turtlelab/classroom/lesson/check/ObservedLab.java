@@ -55,7 +55,7 @@ public record ObservedLab(
             return state != State.STOPPED && state != State.PAUSED;
         }
 
-        public boolean isHealthy() {
+        public boolean hasLeader() {
             return state == State.BEHIND || state == State.CURRENT;
         }
     }
@@ -66,6 +66,11 @@ public record ObservedLab(
     /** As much of a key's value as is kept in a history. */
     public static String shorten(String value) {
         return value.substring(0, Math.min(value.length(), MAX_VALUE));
+    }
+
+    /** Whether the node has a leader, and nothing else keeps it from serving, such as a full database. */
+    public boolean isHealthy(Node node) {
+        return node.hasLeader() && fact(LabFact.UNHEALTHY, node.name()).isEmpty();
     }
 
     public Optional<Node> node(String name) {

@@ -1,6 +1,7 @@
 package turtlelab.labctl.teach.view.source;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,6 @@ import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.RaftEventSources;
 import turtlelab.labctl.slowmotion.RuleSwitch;
@@ -182,34 +182,35 @@ final class LabWatcher implements AutoCloseable {
                 .max(Comparator.comparingLong(LabEvent.Log::applied))
                 .map(LabEvent.Log::name);
         var source = view.leader().or(() -> furthest);
-        var known = source.flatMap(name -> LabMembership.fetch(lab, lab.spec().node(name)));
-        known.ifPresent(this::publishMembers);
+        var members = new ArrayList<LabEvent.Member>();
+        if (source.isPresent()) {
+            LabProvider.of(lab)
+                    .fetchMembers(lab.spec().node(source.get()))
+                    .forEach((it, node) -> members.add(member(it, node)));
+        }
+        if (!members.isEmpty()) {
+            publishMembers(source.orElseThrow(), members);
+        }
         membersPolledAt = source.map(_ -> lab.time().nanos());
-        return known.isPresent();
+        return !members.isEmpty();
     }
 
     /** A changed list may come from a node that has just restarted as another cluster. */
-    private void publishMembers(LabMembership known) {
-        var members = known.members().stream().map(this::member).toList();
-        var name = known.source().name();
+    private void publishMembers(String name, List<LabEvent.Member> members) {
         var view = journal.view();
         var largest = view.clusters().stream().findFirst().map(Map.Entry::getKey);
         if (members.equals(view.members()) && largest.equals(view.membersCluster())) {
             return;
         }
-        var cluster = lab.client(known.source()).status().toOptional().flatMap(it -> clusters.label(name, it));
+        var cluster = lab.client(lab.spec().node(name)).status().toOptional().flatMap(it -> clusters.label(name, it));
         cluster.ifPresent(journal::publish);
         if (!journal.view().isInOtherCluster(name)) {
             journal.publish(new LabEvent.Members(members, cluster.map(LabEvent.Cluster::id)));
         }
     }
 
-    private LabEvent.Member member(RemoteMember member) {
-        var name = lab.spec().nodes().stream()
-                .filter(node -> member.peerUrls().contains(lab.urls(node).peer()))
-                .map(NodeSpec::name)
-                .findFirst()
-                .orElse(member.name().isEmpty() ? member.hex() : member.name());
+    private LabEvent.Member member(RemoteMember member, Optional<NodeSpec> node) {
+        var name = node.map(NodeSpec::name).orElse(member.name().isEmpty() ? member.hex() : member.name());
         names.put(member.id(), name);
         return new LabEvent.Member(member.hex(), name, member.learner(), member.started());
     }

@@ -10,6 +10,7 @@ import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.common.base.Clock;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeProcess;
+import turtlelab.labctl.lab.status.NodeReport;
 
 /**
  * A tracker that combines a node's process state, status response and Raft inspector. The inspector
@@ -108,23 +109,13 @@ final class NodeHealthTracker {
             return Optional.of(new LabEvent.Node(name, absence.get(), ""));
         }
         if (isFresh(lastContact)) {
-            var problem = problem();
+            var problem = NodeReport.findProblem(hasLeader, status);
             var health = problem.isEmpty() ? Health.HEALTHY : Health.UNHEALTHY;
             return Optional.of(new LabEvent.Node(name, health, problem));
         }
         return wasPolled || lastContact.isPresent()
                 ? Optional.of(new LabEvent.Node(name, Health.UNKNOWN, "it does not respond"))
                 : Optional.empty();
-    }
-
-    private String problem() {
-        if (!hasLeader) {
-            return "it has no leader";
-        }
-        if (status.filter(NodeStatus::isCorrupt).isPresent()) {
-            return "its data differ from the others'";
-        }
-        return status.filter(NodeStatus::isFull).isPresent() ? "the database is full" : "";
     }
 
     private boolean isFresh(Optional<Long> timestamp) {

@@ -12,6 +12,7 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.PollBackoff;
@@ -137,7 +138,7 @@ final class NodeWatcher implements AutoCloseable {
         var time = lab.get().time();
         long begin = time.nanos();
         try {
-            health.onProcess(lab.get().process(node));
+            health.onProcess(EndpointOwner.of(lab.get(), node).process());
         } catch (LabException _) {
             health.onMachineLost();
         }

@@ -54,7 +54,7 @@ class NodeHealthTrackerTest {
     @Test
     void theReasonComesFromTheNodesOwnStatus() {
         respond(0, false);
-        assertThat(told).endsWith(node(Health.UNHEALTHY, "it has no leader"));
+        assertThat(told).endsWith(node(Health.UNHEALTHY, "it knows no leader"));
         respond(2, true);
         assertThat(told).endsWith(node(Health.UNHEALTHY, "the database is full"));
     }

@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.preflight;
+package turtlelab.drivers.local;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,20 +22,20 @@ public final class ProcSockets {
     private ProcSockets() {}
 
     /** A line of a table. */
-    record Row(String local, String remote, String state, String user, String inode) {
+    public record Row(String local, String remote, String state, String user, String inode) {
 
         boolean isHeldBy(long pid) {
             return filesOf(pid).contains(file());
         }
 
         /** The target of the links to this socket in {@code /proc/PID/fd}. */
-        String file() {
+        public String file() {
             return "socket:[" + inode + "]";
         }
     }
 
     /** The targets of a process's file descriptors. */
-    static List<String> filesOf(long pid) {
+    public static List<String> filesOf(long pid) {
         try (var files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
             return files.map(ProcSockets::target).toList();
         } catch (IOException | UncheckedIOException _) { // another user's, or gone
@@ -43,7 +43,7 @@ public final class ProcSockets {
         }
     }
 
-    private static String target(Path descriptor) {
+    static String target(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString();
         } catch (IOException _) { // closed meanwhile
@@ -60,7 +60,7 @@ public final class ProcSockets {
                 .toList();
     }
 
-    static boolean areListed() {
+    public static boolean areListed() {
         return Files.exists(TABLES.getFirst());
     }
 
@@ -69,7 +69,7 @@ public final class ProcSockets {
     }
 
     /** Filters while it reads: a whole table outlives young collections, and grows the heap. */
-    static Stream<Row> rows(Predicate<Row> wanted) {
+    public static Stream<Row> rows(Predicate<Row> wanted) {
         return TABLES.stream().flatMap(it -> rowsOf(it, wanted).stream());
     }
 
@@ -87,7 +87,7 @@ public final class ProcSockets {
     }
 
     /** As the kernel writes it on little-endian machines: 127.0.0.2:80 is 0200007F:0050. */
-    static String encode(InetSocketAddress address) {
+    public static String encode(InetSocketAddress address) {
         byte[] raw = address.getAddress().getAddress();
         return "%02X%02X%02X%02X:%04X".formatted(raw[3], raw[2], raw[1], raw[0], address.getPort());
     }

@@ -1,0 +1,85 @@
+package turtlelab.labctl.lab.status;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.lab.LiveLab;
+
+/** The part of the probe that compares the nodes with the member list, and asks the members that are no nodes. */
+record MemberProbe(LiveLab lab, LabMembership list) {
+    /** Adds the member list to a snapshot of the nodes. */
+    LabStatus complete(LabStatus nodes) throws InterruptedException {
+        var reports = InParallel.map(nodes.reports(), it -> reclassify(it, nodes));
+        var known = new LabStatus(reports, nodes.split());
+        var members = InParallel.map(list.members(), member -> {
+            var node = list.nodeOf(member);
+            return node.isPresent() ? ofNode(member, known.report(node.get()), known) : ask(member);
+        });
+        return new LabStatus(reports, nodes.split(), members);
+    }
+
+    private NodeReport reclassify(NodeReport report, LabStatus nodes) {
+        var node = report.node();
+        var original = report.status().flatMap(it -> nodeWithId(it.memberId())).filter(it -> !it.equals(node));
+        if (original.isPresent() && !nodes.isOutside(node)) {
+            return report.asCopyOf(original.get().name());
+        }
+        if (report.health() == NodeHealth.UNREACHABLE && !report.hasLostMachine()) {
+            var mismatch = list.clusterMismatch(node);
+            if (mismatch.isPresent()) {
+                return report.with(NodeHealth.UNHEALTHY, mismatch.get());
+            }
+        }
+        // Without a leader the list may be outdated. With several, a node that it lacks may belong to another cluster.
+        boolean isAuthoritative = nodes.report(list.source()).knowsALeader()
+                && nodes.reports().stream().noneMatch(it -> it.knowsALeader() && nodes.isOutside(it.node()));
+        return isAuthoritative ? report.withMembership(list) : report;
+    }
+
+    private Optional<NodeSpec> nodeWithId(long id) {
+        return list.members().stream().filter(it -> it.id() == id).findFirst().flatMap(list::nodeOf);
+    }
+
+    private MemberReport ofNode(RemoteMember member, NodeReport report, LabStatus nodes) {
+        var node = report.node();
+        var own = report.status().filter(it -> it.memberId() == member.id() && !nodes.isOutside(node));
+        var health = report.isHealthy() && own.isEmpty() ? NodeHealth.UNHEALTHY : report.health();
+        var url = report.process().isPresent() && isListedElsewhere(member, node)
+                ? Optional.of(lab.urls(node).peer())
+                : Optional.<String>empty();
+        return new MemberReport(member, Optional.of(node), health, own, url);
+    }
+
+    /** The user may have moved the node on purpose, in its settings file or by starting it with other flags. */
+    private boolean isListedElsewhere(RemoteMember member, NodeSpec node) {
+        if (list.isListedAt(member, node) || lab.process(node).isEmpty()) {
+            return false;
+        }
+        var settings = lab.conf(node).settings();
+        var configured = settings.getOrDefault("ETCD_LISTEN_PEER_URLS", "") + ","
+                + settings.getOrDefault("ETCD_INITIAL_ADVERTISE_PEER_URLS", "");
+        return Collections.disjoint(member.peerUrls(), List.of(configured.split(",", -1)));
+    }
+
+    private MemberReport ask(RemoteMember member) {
+        var status = Optional.<NodeStatus>empty();
+        if (!member.clientUrls().isEmpty()) {
+            status = new NodeClient(lab.clientConfig().at(member.clientUrls()))
+                    .status()
+                    .toOptional()
+                    .filter(it -> it.memberId() == member.id());
+        }
+        var health = member.started() ? NodeHealth.UNREACHABLE : NodeHealth.UNSTARTED;
+        if (status.isPresent()) {
+            health = NodeReport.findProblem(status.get().knowsALeader(), status).isEmpty()
+                    ? NodeHealth.HEALTHY
+                    : NodeHealth.UNHEALTHY;
+        }
+        return new MemberReport(member, Optional.empty(), health, status, Optional.empty());
+    }
+}
