@@ -16,7 +16,8 @@ package turtlelab.node.base;
  * </ul>
  *
  * <p>The state file's page cache takes two more parts, users and roles one, and uncommitted changes
- * one, briefly three: no cluster fills all other budgets at the same time.
+ * one, briefly three. Streams take up to four more for what they send, and borrow from the data while they are open.
+ * The sum exceeds the heap, because no workload fills all budgets at once; {@code ExhaustionSearchIT} tries to.
  *
  * <p>The process may use as much again off-heap: three quarters for long keys, the rest for socket
  * and file buffers.

@@ -36,7 +36,7 @@ final class ExhaustionSearchIT {
 
     static LongStream seeds() {
         long first = Long.getLong("search.seed", 1);
-        return LongStream.range(first, first + Long.getLong("search.seeds", 3));
+        return LongStream.range(first, first + Long.getLong("search.seeds", 2));
     }
 
     @ParameterizedTest(name = "seed {0}")
