@@ -26,7 +26,7 @@ record Burst(ApiMethod method, Message request, Transport transport, int clients
         WEBSOCKET
     }
 
-    static Burst generate(Random random, DataShape data, long revision) {
+    static Burst generate(Random random, DataShape data, long revision, boolean isAlone) {
         var method = ApiMethod.pick(random);
         var transport = random.nextBoolean() ? Transport.GRPC : pick(random, List.of(Transport.values()));
         boolean isStream = method.mayStayOpen() || method.descriptor().isServerStreaming();
@@ -41,7 +41,7 @@ record Burst(ApiMethod method, Message request, Transport transport, int clients
             requests = Math.min(requests, hasPassword ? MAX_PASSWORDS : MAX_REQUESTS);
             if (requests > 0) {
                 int most = transport == Transport.GRPC ? 5_000 : 1_000;
-                int clients = Math.clamp(requests, 1, pick(random, List.of(1, 30, 400, 400, most)));
+                int clients = isAlone ? 1 : Math.clamp(requests, 1, pick(random, List.of(1, 30, 400, 400, most)));
                 int repeats = method.descriptor().isClientStreaming() ? pick(random, List.of(1, 1, 5_000)) : 1;
                 return new Burst(
                         method,

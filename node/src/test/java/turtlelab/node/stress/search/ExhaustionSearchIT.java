@@ -25,6 +25,9 @@ final class ExhaustionSearchIT {
     private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final int BURSTS = 10;
 
+    /** Every third seed has one client for each call, which is cheap enough to try many more options. */
+    private static final int SINGLE_CALLS = 80;
+
     /** The page cache, the newest log entries, accounts and leases remain after all clients and keys are gone. */
     private static final int RETAINED_MB = 22;
 
@@ -48,7 +51,7 @@ final class ExhaustionSearchIT {
         try (node) {
             node.awaitRevision();
             long emptyHeap = node.measureLiveHeap();
-            applyLoad(node, random);
+            applyLoad(node, random, seed % 3 == 2);
             // Half of all seeds are killed under load instead, so that the restart finds all the data.
             if (seed % 2 == 1) {
                 assertMemoryIsReleased(node, emptyHeap);
@@ -76,17 +79,18 @@ final class ExhaustionSearchIT {
         }
     }
 
-    private void applyLoad(SearchedNode node, Random random) throws IOException {
+    private void applyLoad(SearchedNode node, Random random, boolean isAlone) throws IOException {
         var data = DataShape.pick(random);
         steps.add("store " + data);
         node.store(data, data.keys());
         long revision = node.awaitRevision();
-        for (int i = 1; i <= BURSTS; i++) {
-            startBurst(node, Burst.generate(random, data, revision));
-            if (i == BURSTS - 3) {
+        int bursts = isAlone ? SINGLE_CALLS : BURSTS;
+        for (int i = 1; i <= bursts; i++) {
+            startBurst(node, Burst.generate(random, data, revision, isAlone));
+            if (i == bursts * 7 / 10) {
                 steps.add("overwrite some keys");
                 node.store(data, 4 * data.keysPerTxn());
-            } else if (i == BURSTS - 1) {
+            } else if (i == bursts * 9 / 10) {
                 steps.add("delete all keys");
                 node.deleteAll();
             }
