@@ -116,6 +116,7 @@ class SplitClusterIT {
         assertThat(Json.read(lab.succeed("labs --json")).at("/0/healthy").asInt())
                 .isLessThan(3);
         assertThat(lab.run("status turtle1").exitCode()).isEqualTo(5);
+        assertThat(lab.run("what-if kill turtle1").output()).contains("NOT safe", mistake.cause);
         for (var command : List.of("up --timeout 10", "doctor", "status")) {
             var result = lab.run(command);
             assertThat(result.exitCode()).as(result.output()).isEqualTo(command.equals("doctor") ? 7 : 5);
@@ -134,9 +135,21 @@ class SplitClusterIT {
                 .orElseThrow();
         for (var command :
                 Pattern.compile("`\\S*labctl ([^`]+)`").matcher(fix).results().toList()) {
-            lab.succeed(command.group(1).replace("FILE", "s.db"));
+            lab.succeed(command.group(1));
         }
         assertThat(lab.succeed("status")).doesNotContain("removed");
         assertThat(lab.succeed("ctl get kept")).contains("yes");
+    }
+
+    @Tag("extended")
+    @Test
+    void aForgottenPartitionIsNamedByUpAndDoctor() throws Exception {
+        lab.script("labctl up; labctl fault add isolate turtle3");
+
+        for (var command : List.of("up", "doctor")) {
+            assertThat(lab.run(command).output())
+                    .containsPattern("isolate turtle3, until healed\\s+fix: run `.*labctl fault heal --all`")
+                    .doesNotContain("after 60 s");
+        }
     }
 }

@@ -111,7 +111,8 @@ class HostedClassIT {
             host.stopAndRestart();
             assertThat(ada.awaitEnd()).contains("Since your snapshot");
 
-            host.terminal().succeed("room dismiss 1");
+            assertThat(host.terminal().succeed("room dismiss 1"))
+                    .contains("Deleting the hosted lab, keys and progress of 1 seat");
             eventually("the seat is deleted", () -> Files.notExists(folder.resolve(".lab-room/seats/1")));
             assertThat(host.listProcesses()).hasSize(1);
         }

@@ -1,9 +1,13 @@
 package turtlelab.features.operator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,12 +21,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.RealComponents;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.features.fixture.CommandLineLab;
+import turtlelab.labctl.cli.Labctl;
+import turtlelab.labctl.render.Terminal;
 
 /** A lab as its operator sees it: a terminal with labctl and the real etcdctl. It keeps a transcript for failures. */
 final class OperatedLab implements AutoCloseable {
@@ -45,14 +53,23 @@ final class OperatedLab implements AutoCloseable {
     }
 
     /** Creates the lab, with a quota that is quick to fill and passwords that are quick to check. */
-    void create(int nodes) throws IOException, InterruptedException {
+    void create(int nodes) {
         var result =
                 labctl("up %d --engine %s --set quota-backend-bytes=4M --set bcrypt-cost=4".formatted(nodes, engine));
         assertThat(result.exitCode()).isZero();
     }
 
-    CommandLineLab.Result labctl(String line) throws IOException, InterruptedException {
-        return record("labctl " + line, lab.run(line));
+    /** Runs labctl inside this JVM, since starting one for each command would triple the cost of a seed. */
+    CommandLineLab.Result labctl(String line) {
+        var output = new ByteArrayOutputStream();
+        var print = new PrintStream(output, true, UTF_8);
+        var environment = new HashMap<>(System.getenv());
+        environment.putAll(variables);
+        environment.put("LAB_ROSTER", folder.toString());
+        var session = Labctl.session(environment, folder)
+                .with(new StdStreams(InputStream.nullInputStream(), print, print), Terminal.none());
+        int exitCode = new Labctl(session).run(line.split(" ", -1));
+        return record("labctl " + line, new CommandLineLab.Result(exitCode, output.toString(UTF_8)));
     }
 
     /** Runs a line of the shell, which may fail. */
@@ -99,8 +116,16 @@ final class OperatedLab implements AutoCloseable {
         lab.export("ETCDCTL_USER", user);
     }
 
-    String restoreTool() {
-        return engine.equals("etcd") ? RealComponents.etcdctl() : "labctl etcdutl";
+    /** Runs the restore command of the lab's engine. */
+    void restore(int node, String flags) throws InterruptedException {
+        var data = folder.resolve(".lab/turtle" + node + "/data");
+        FileTree.remove(data);
+        var line = "snapshot restore %s --data-dir %s%s".formatted(folder.resolve("first.db"), data, flags);
+        if (engine.equals("etcd")) {
+            change(node, line);
+        } else {
+            labctl("etcdutl " + line);
+        }
     }
 
     String peerUrl(int node) {
@@ -164,8 +189,8 @@ final class OperatedLab implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException, InterruptedException {
+    public void close() {
         killAll();
-        lab.close();
+        assertThat(labctl("down").exitCode()).isZero();
     }
 }

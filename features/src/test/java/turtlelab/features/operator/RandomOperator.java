@@ -27,7 +27,7 @@ record RandomOperator(OperatedLab lab, KeyLedger keys, RandomGenerator random) {
                                 .formatted(node % lab.nodes().size() + 1, node));
             case RESTORE_ONE -> restore(List.of(node), random.nextInt(3) == 0);
             case RESTORE_ALL -> restore(lab.nodes(), random.nextBoolean());
-            case ENABLE_AUTH -> enableAuth(contact);
+            case ENABLE_AUTH -> enableAuth(contact, truth);
             case FILL_QUOTA -> fillQuota(contact);
             case FORGET_FAULT ->
                 lab.labctl("fault add --force %s turtle%d"
@@ -57,14 +57,15 @@ record RandomOperator(OperatedLab lab, KeyLedger keys, RandomGenerator random) {
 
     private void replaceData(int node, String fill) throws IOException, InterruptedException {
         keys.noteDamage(node, false);
-        lab.shell("labctl kill turtle%1$d; rm -rf .lab/turtle%1$d/data; %2$s".formatted(node, fill));
+        lab.labctl("kill turtle" + node);
+        lab.shell("rm -rf .lab/turtle%1$d/data; %2$s".formatted(node, fill));
         if (random.nextInt(4) > 0) {
             lab.labctl(START + " turtle" + node);
         }
     }
 
     /** Restores the first snapshot, with the flags that name the members or, as in most exams, without them. */
-    void restore(List<Integer> nodes, boolean withFlags) throws IOException, InterruptedException {
+    void restore(List<Integer> nodes, boolean withFlags) throws InterruptedException {
         var names = nodes.stream().map(it -> " turtle" + it).collect(Collectors.joining());
         var cluster = lab.nodes().stream()
                 .map(it -> "turtle" + it + "=" + lab.peerUrl(it))
@@ -74,14 +75,14 @@ record RandomOperator(OperatedLab lab, KeyLedger keys, RandomGenerator random) {
             keys.noteDamage(node, true);
             var flags = " --name turtle%d --initial-cluster %s --initial-advertise-peer-urls %s"
                     .formatted(node, cluster, lab.peerUrl(node));
-            lab.shell("rm -rf %1$s; %2$s snapshot restore first.db --data-dir %1$s%3$s 2>restore.log"
-                    .formatted(".lab/turtle" + node + "/data", lab.restoreTool(), withFlags ? flags : ""));
+            lab.restore(node, withFlags ? flags : "");
         }
         lab.labctl(START + names);
     }
 
-    private void enableAuth(int contact) throws InterruptedException {
-        if (lab.change(contact, "user add root:secret")) {
+    /** Without a leader, etcdctl would wait for ever. */
+    private void enableAuth(int contact, ClusterTruth truth) throws InterruptedException {
+        if (!truth.answers().isEmpty() && lab.change(contact, "user add root:secret")) {
             lab.change(contact, "auth enable");
             lab.logIn("root:secret");
         }

@@ -57,6 +57,7 @@ class RandomOperatorIT {
                 .mapToObj(it -> Mishap.values()[it])
                 .toList();
         play(nodes, random, operator -> {
+            operator.lab().note("# seed %d: %s".formatted(seed, mishaps));
             var truth = ClusterTruth.of(operator.lab());
             for (var mishap : mishaps) {
                 keys.write(operator.lab(), truth);
@@ -101,7 +102,7 @@ class RandomOperatorIT {
         }
     }
 
-    private void followAdvice(OperatedLab lab) throws IOException, InterruptedException {
+    private void followAdvice(OperatedLab lab) throws InterruptedException {
         for (int round = 0; ; round++) {
             var advice = new VerdictAudit(lab)
                     .run()

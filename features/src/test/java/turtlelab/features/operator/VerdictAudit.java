@@ -3,7 +3,6 @@ package turtlelab.features.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
-import java.io.IOException;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
 
@@ -18,7 +17,7 @@ record VerdictAudit(OperatedLab lab) {
      * Fails if a verdict is false, and returns what doctor has printed. Verdicts count only if the truth was the same
      * before and after them, since an election or an exit may be under way.
      */
-    String run() throws IOException, InterruptedException {
+    String run() throws InterruptedException {
         var before = ClusterTruth.of(lab);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             var verdicts = new Verdicts(lab.labctl("status"), lab.labctl("doctor"), lab.labctl("what-if kill turtle1"));
@@ -86,7 +85,7 @@ record VerdictAudit(OperatedLab lab) {
     }
 
     /** Where all nodes run, up changes nothing, and is one more verdict. */
-    private void checkUp(ClusterTruth truth) throws IOException, InterruptedException {
+    private void checkUp(ClusterTruth truth) {
         if (!truth.isHealthy() && truth.answers().size() == lab.nodes().size()) {
             assertThat(lab.labctl("up --timeout 6").output()).doesNotContain("The cluster is healthy");
         }

@@ -86,4 +86,16 @@ class SecretRedactorTest {
         var line = "x".repeat(980) + " https://me:PLANTED-PLANTED@boxes.test" + " y".repeat(99_999);
         assertThat(redactor.redact(line)).doesNotContain("PLANTED").hasSizeLessThan(1000);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run etcdctl -u root:c2VjcmV0 get a",
+                "run etcdctl --user=root:c2VjcmV0 get a",
+                "run etcdctl user add ada:c2VjcmV0",
+                "run ssh turtle1 sudo -n /bin/sh -c 'echo c2VjcmV0c2VjcmV0c2VjcmV0 | base64 -d'"
+            })
+    void aTracedCommandLosesItsSecrets(String line) {
+        assertThat(new SecretRedactor().redact(line)).startsWith("run ").doesNotContain("c2VjcmV0");
+    }
 }

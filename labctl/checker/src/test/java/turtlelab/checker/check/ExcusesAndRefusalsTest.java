@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import turtlelab.checker.fixture.HistoryBuilder;
 import turtlelab.checker.history.HistoryLine;
@@ -73,6 +74,46 @@ class ExcusesAndRefusalsTest {
         assertThat(history.got(3, "l", "v").violated()).isEmpty();
 
         assertThat(history.after(16_000).got(3, "l", "v").violated()).containsExactly(Guarantee.EXPIRY);
+    }
+
+    @Test
+    void aStallOfTheHostDoesNotMakeALeaseOverdue() {
+        leased();
+        stall(60);
+
+        assertThat(history.got(3, "l", "v").violated()).isEmpty();
+        assertThat(history.after(16_000).got(3, "l", "v").violated()).containsExactly(Guarantee.EXPIRY);
+    }
+
+    @Test
+    void requestsThatFailBetweenStallsAreNoOutage() {
+        for (int i = 0; i < 10; i++) {
+            history.operation(OpRequest.get("k"), TIMEOUT);
+            stall(2);
+        }
+        assertThat(history.violated()).isEmpty();
+
+        readsFailForAMinute();
+        assertThat(history.violated()).containsExactly(Guarantee.AVAILABILITY);
+    }
+
+    @Test
+    void theRecoveryTimeBeginsAgainAfterAStall() {
+        history.lines.set(0, HistoryBuilder.begin(2, "A lab", List.of("a", "b"), TimeUnit.SECONDS.toNanos(2)));
+        history.then(at -> new HistoryLine.Injected(1, at, "kill a")).then(at -> new HistoryLine.Healed(1, at));
+        stall(5);
+
+        assertThat(history.operation(OpRequest.put("x", "1", 0), TIMEOUT).violated())
+                .isEmpty();
+        assertThat(history.after(3000)
+                        .operation(OpRequest.put("x", "2", 0), TIMEOUT)
+                        .violated())
+                .containsExactly(Guarantee.RECOVERY);
+    }
+
+    private void stall(int seconds) {
+        history.then(at -> new HistoryLine.Stall(at, at + TimeUnit.SECONDS.toNanos(seconds)))
+                .after(seconds * 1000);
     }
 
     @Test

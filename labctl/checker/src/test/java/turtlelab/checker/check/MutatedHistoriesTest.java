@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.checker.fixture.EpisodeGenerator;
+import turtlelab.checker.fixture.HistoryBuilder;
 import turtlelab.checker.fixture.HistoryEditor;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
@@ -90,5 +91,19 @@ class MutatedHistoriesTest {
         var history = new HistoryEditor(VALID.getFirst(), 0);
         LeaseMutations.addLateKeepAlive(history, member, servedSeconds);
         assertThat(history.verdict().results()).noneMatch(it -> it.validity() == Validity.BROKEN);
+    }
+
+    @Test
+    void anInjectedAnomalyThatLeftNoTraceIsNotKept() {
+        var history = new HistoryEditor(VALID.getFirst(), 0);
+        history.lines.removeIf(it -> it instanceof HistoryLine.Injected || it instanceof HistoryLine.Healed);
+        assertThat(history.verdict().validity()).isEqualTo(Validity.KEPT);
+
+        var begin = (HistoryLine.Begin) history.lines.getFirst();
+        var title = "A lab" + HistoryLine.Begin.ANOMALY_MARK + "stale-read.";
+        history.replace(begin, HistoryBuilder.begin(2, title, begin.members(), begin.recovery()));
+
+        assertThat(history.verdict().validity()).isEqualTo(Validity.UNPROVED);
+        assertThat(history.verdict().reason()).contains("was not detected");
     }
 }

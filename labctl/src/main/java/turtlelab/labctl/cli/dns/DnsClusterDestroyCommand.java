@@ -14,7 +14,7 @@ import turtlelab.labctl.render.ExitCodes;
 /** {@code labctl dns-cluster destroy}. */
 @Command(
         name = "destroy",
-        header = "Remove the DNS records and the lab.",
+        header = "Remove the DNS records, and delete the lab with all keys.",
         description = "Removes the records first, and then those that earlier clusters have left in the domain."
                 + " Safe to repeat.",
         footer = {"%nExample:", "  labctl dns-cluster destroy --domain lab.test"})

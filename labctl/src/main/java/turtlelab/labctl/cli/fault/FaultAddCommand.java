@@ -28,7 +28,8 @@ import turtlelab.labctl.render.ExitCodes;
         name = "add",
         header = "Inject a fault, in addition to the active ones.",
         description = "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader, follower,"
-                + " followers, all, rest. Groups are separated by / or by a quoted |.",
+                + " followers, all, rest. Groups are separated by / or by a quoted |."
+                + " wipe, corrupt-wal, truncate-wal and remove-member cost a node its data.",
         modelTransformer = FaultAddCommand.NegativeAmounts.class,
         footer = {
             "%nExamples:",
@@ -109,6 +110,11 @@ final class FaultAddCommand implements Callable<Integer> {
         }
         var streams = options.session().streams();
         streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : fault.describe(fault.since()));
+        if (fault.kind().effect() == FaultKind.Effect.DAMAGE && !json) {
+            streams.err()
+                    .println("The data of %s is lost. Healing copies that of the other members."
+                            .formatted(String.join(", ", fault.nodes())));
+        }
         if (fault.kind().effect() == FaultKind.Effect.DNS) {
             streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }

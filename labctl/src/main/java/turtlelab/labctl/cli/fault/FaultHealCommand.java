@@ -22,7 +22,8 @@ import turtlelab.labctl.render.ExitCodes;
         name = "heal",
         header = "Heal faults, and bring their nodes back.",
         description = "Killed nodes start and paused ones resume;"
-                + " a node whose files were damaged is replaced by a new member. A single active fault needs no number."
+                + " a node whose files were damaged is wiped, and rejoins as a new member."
+                + " A single active fault needs no number."
                 + " A fault of an incident is healed only by its kind and node.",
         footer = {
             "%nExamples:",

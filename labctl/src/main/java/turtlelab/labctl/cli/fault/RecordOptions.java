@@ -111,6 +111,10 @@ final class RecordOptions {
                         time,
                         new SplittableRandom())) {
             err.printf("%s Recording with seed %d.%n", plan.origin().title(), scripting.seed());
+            if (plan.workloads().contains(Workload.COMPACTION)
+                    || plan.workloads().contains(Workload.REWRITE)) {
+                err.println("This run compacts the store, which deletes the old revisions of all keys.");
+            }
             recorder.begin(plan);
             new CheckRun(recorder, time, err::println)
                     .run(

@@ -159,7 +159,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
 
     /** The option of commands that create a lab. */
     static final class ReplaceOption {
-        @Option(names = "--replace", description = "Replace the lab even if it has keys that no lesson created.")
+        @Option(names = "--replace", description = "Delete the lab even if it has keys that no lesson created.")
         boolean enabled;
     }
 }

@@ -12,7 +12,8 @@ import turtlelab.labctl.teach.lesson.LessonPrograms;
         name = "next",
         header = "Go on to the next step, or to the next lesson.",
         description =
-                "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step.",
+                "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step."
+                        + " A lesson or step with a lab of its own deletes the present one.",
         footer = {"%nExample:", "  labctl lesson next"})
 final class LessonNextCommand extends BaseLessonCommand {
     @Mixin

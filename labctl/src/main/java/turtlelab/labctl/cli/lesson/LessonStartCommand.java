@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "start",
         header = "Begin a lesson: create its lab, and show its first step.",
-        description = "Its lab replaces the existing one."
+        description = "The existing lab is deleted with its keys."
                 + " A lab with keys that no lesson created is left alone unless you pass --replace.",
         footer = {
             "%nExamples:",

@@ -7,7 +7,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
 /** {@code labctl lesson stop}. */
 @Command(
         name = "stop",
-        header = "End the lesson, and take its lab down.",
+        header = "End the lesson, and delete its lab with all keys.",
         description = "The list of finished lessons is kept in .lab-lessons. Safe to repeat.",
         footer = {"%nExample:", "  labctl lesson stop"})
 final class LessonStopCommand extends BaseLessonCommand {

@@ -64,7 +64,6 @@ public final class DownCommand implements Callable<Integer> {
         try (var progress = session.progress(INTERRUPT_HINT)) {
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
             new LabProvider(lab, progress, Duration.ofSeconds(seconds)).destroy();
-            progress.note("The lab is deleted, with all its keys and logs.");
         }
     }
 }

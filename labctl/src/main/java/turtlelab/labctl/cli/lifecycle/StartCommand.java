@@ -23,7 +23,7 @@ public final class StartCommand extends NodeLifecycleCommand {
     @Option(
             names = "--force-new-cluster",
             description = "After permanent quorum loss: start the one named node as a single-member cluster,"
-                    + " with its data. Applies to this start only.")
+                    + " with its data. Keys that it lacks are lost. Applies to this start only.")
     private boolean forceNewCluster;
 
     @Option(

@@ -66,7 +66,8 @@ final class HostingOptions {
     @Option(
             names = "--idle-after",
             paramLabel = "DURATION",
-            description = "Release the lab of a seat without an open page after this long (default: 30m).")
+            description = "Stop the lab of a seat without an open page after this long (default: 30m)."
+                    + " The lab of a lesson is deleted, and set up again later.")
     private @Nullable String idleAfter;
 
     boolean isGiven() {

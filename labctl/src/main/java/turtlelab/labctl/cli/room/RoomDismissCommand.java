@@ -5,14 +5,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.room.roster.RoomRoster;
+import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl room dismiss}. */
 @Command(
         name = "dismiss",
-        header = "Dismiss one seat of your room, or all of them.",
-        description = "They stop sharing, and their labs keep running. Their rows are kept for the CSV.",
+        header = "Dismiss seats of your room, and delete those that it hosts.",
+        description =
+                "A hosted seat is deleted for good, with its lab, its keys and its progress."
+                        + " A learner on their own machine only stops sharing, and keeps the lab. All rows are kept for the CSV.",
         footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
 final class RoomDismissCommand extends BaseRoomCommand {
     @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")
@@ -30,7 +33,14 @@ final class RoomDismissCommand extends BaseRoomCommand {
             throw OptionValues.invalid("name one seat, or pass --all");
         }
         int target = seat == null ? RoomRoster.EVERYBODY : oneSeat("seat", seat);
+        long hosted = room().show().orElseThrow(this::closed).seats().stream()
+                .filter(it -> (all || it.seat() == target) && it.state() != RosterRow.State.LEFT)
+                .filter(it -> !it.details().view().isEmpty())
+                .count();
         print("Dismissed "
                 + seats(send(new TeacherCommand.Dismiss(target, reason)).seats()) + ".");
+        if (hosted > 0) {
+            print("Deleting the hosted lab, keys and progress of " + seats((int) hosted) + ".");
+        }
     }
 }

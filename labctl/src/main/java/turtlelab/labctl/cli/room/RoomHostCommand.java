@@ -18,7 +18,7 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
         name = "host",
         header = "Host further seats on this machine, for a room that runs on another.",
         description = "Prints a link of its own. Its seats appear in that room."
-                + " Ctrl-C takes their labs down, and keeps seats and progress.",
+                + " Ctrl-C deletes their labs with all keys, and keeps seats and progress.",
         footer = {"%nExample:", "  labctl room host 192.168.1.20 --code K7M-2QX --listen 192.168.1.21"})
 final class RoomHostCommand extends BaseRoomCommand {
     @Mixin
@@ -48,7 +48,7 @@ final class RoomHostCommand extends BaseRoomCommand {
         var pack = Optional.ofNullable(agenda).map(this::loadAgenda).flatMap(AgendaPlan::pack);
         try (var _ = options.openLog("room");
                 var _ = CtrlCHandler.interruptsThisThread(
-                        HostingOptions.CLOSE_TIMEOUT, () -> printErr("Taking the labs down."));
+                        HostingOptions.CLOSE_TIMEOUT, () -> printErr("Deleting the labs with their keys."));
                 var _ = hosting.open(
                         options,
                         Objects.requireNonNullElse(listen, options.session().host()),

@@ -8,7 +8,8 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 @Command(
         name = "reset",
         header = "Ask one seat of your room to restart its lesson.",
-        description = "It is done without asking only where the learner has allowed that.",
+        description = "That deletes its lab with all keys."
+                + " It is done without asking only where the learner has allowed that.",
         footer = {"%nExample:", "  labctl room reset 3"})
 final class RoomResetCommand extends BaseRoomCommand {
     @Parameters(paramLabel = "SEAT", description = "Its number in `room show`.")
@@ -17,6 +18,6 @@ final class RoomResetCommand extends BaseRoomCommand {
     @Override
     void run() {
         var _ = send(new TeacherCommand.Reset(oneSeat("seat", seat)));
-        print("Sent the reset to seat " + seat + ". The learner is asked, or has allowed it.");
+        print("Sent the reset to seat " + seat + ", which deletes its lab. The learner is asked, or has allowed it.");
     }
 }

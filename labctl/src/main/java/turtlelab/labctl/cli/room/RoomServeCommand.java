@@ -25,6 +25,7 @@ import turtlelab.labctl.teach.agenda.AgendaPlan;
         name = "serve",
         header = "Open a room, and see on a page who is at which lesson.",
         description = "Runs until Ctrl-C, or until it has been idle for an hour."
+                + " Closing it deletes all hosted labs with their keys, and keeps their progress."
                 + " Seats and the join code survive a restart, in .lab-room/room.jsonl, for 24 hours.",
         footer = {
             "%nExamples:",
@@ -75,8 +76,9 @@ final class RoomServeCommand extends BaseRoomCommand {
         var address = address();
         room().show().ifPresent(RoomServeCommand::refuseSecond);
         var roster = createRoster(plan);
-        var closingNotice =
-                hostsLabs ? "Closing the room, and taking its labs down." : "Closing the room. All labs keep running.";
+        var closingNotice = hostsLabs
+                ? "Closing the room, and deleting its labs with their keys."
+                : "Closing the room. All labs keep running.";
         try (var _ = options.openLog("room");
                 var _ = CtrlCHandler.interruptsThisThread(HostingOptions.CLOSE_TIMEOUT, () -> printErr(closingNotice));
                 var _ = (Cleanup) agent()::removeIfEmpty;
@@ -91,7 +93,7 @@ final class RoomServeCommand extends BaseRoomCommand {
                 printErr("The page opens in your browser.");
             }
             server.runUntilIdle(this::printErr);
-            printErr("No requests for an hour: closing the room.");
+            printErr("No requests for an hour. " + closingNotice);
         }
     }
 

@@ -33,6 +33,7 @@ public final class DownAction {
         if (lab.driver().reservesAddresses()) {
             progress.note("removing the machines and waiting until they are gone");
         }
+        progress.note("deleting the lab with all its keys and logs");
         lab.destroy(lab.spec().nodes());
         lab.spec().nodes().forEach(node -> progress.stage(node.name(), "removed"));
         lab.folder().clear();

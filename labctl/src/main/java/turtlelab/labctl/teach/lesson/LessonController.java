@@ -15,6 +15,7 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.CommandLog;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.MoveLog;
@@ -177,7 +178,7 @@ public final class LessonController {
         if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
             var machines = host.machines();
             if (machines.isPresent() && store.target().onMachines()) {
-                LabProvider.of(machines.get()).resetMachines();
+                resetMachines(machines.get());
                 var original = host.described().withNodes(machines.get().spec().nodes());
                 LabProvider.of(host.live(original)).provision();
             } else {
@@ -218,11 +219,16 @@ public final class LessonController {
 
     private void removeLab() throws InterruptedException {
         if (store.target().onMachines()) {
-            LabProvider.of(host.machines().orElseThrow()).resetMachines();
+            resetMachines(host.machines().orElseThrow());
         } else {
             down();
         }
         stopServices();
+    }
+
+    private void resetMachines(LiveLab lab) throws InterruptedException {
+        host.showProgress("Deleting the keys on the machines …");
+        LabProvider.of(lab).resetMachines();
     }
 
     private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {
@@ -238,6 +244,9 @@ public final class LessonController {
         if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()
                 && new CommandLog(host.folder(), "incident").isEnabled()) {
             var _ = host.run(List.of("incident", "finish", "--give-up"), ""); // a lesson's own
+        }
+        if (host.folder().isRecorded()) {
+            host.showProgress("Deleting the present lab with its keys …");
         }
         var result = host.run(List.of("down"), "");
         if (result.exit() != 0) {

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.quorum.Voters;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.Fault;
@@ -112,5 +114,19 @@ class ScriptCatalogTest {
     void anOpenEndedLastFaultLastsTenSeconds() throws IOException {
         assertThat(saved("at 1s: kill a", UTF_8).length()).hasSeconds(11);
         assertThat(saved("at 1s: kill a\nat 3s: heal", UTF_8).length()).hasSeconds(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void randomFaultsLeaveAQuorumInAClusterOfAnySize(int size) {
+        var nodes = IntStream.rangeClosed(1, size).mapToObj(it -> "turtle" + it).toList();
+        var script = new RandomScript(1, Duration.ofMinutes(30), Voters.of(size, 0), _ -> true).script();
+
+        assertThat(script.steps().stream().flatMap(it -> it.spec().stream()).filter(it -> !it.isForced()))
+                .isNotEmpty()
+                .allSatisfy(spec -> {
+                    var faults = new EffectiveFaults(List.of(new TargetResolver(nodes).fault(spec, 1, 0)), 0);
+                    assertThat(faults.largestGroup(nodes)).isGreaterThanOrEqualTo(Voters.quorum(size));
+                });
     }
 }

@@ -22,6 +22,7 @@ public enum CheckKeyword {
     LEARNERS(state(ClauseSyntax.AMOUNT, ClusterChecks.countMembers(ObservedLab.Member::learner))),
     RUNNING(state(ClauseSyntax.AMOUNT, ClusterChecks::testRunning)),
     HEALTHY(state(ClauseSyntax.AMOUNT, ClusterChecks::testHealthy)),
+    VOTING(state(ClauseSyntax.AMOUNT, ClusterChecks::testVoting)),
     CLUSTERS(state(ClauseSyntax.AMOUNT, ClusterChecks::testClusters)),
     LOGS(state(ClauseSyntax.EQUAL, ClusterChecks::testLogs)),
     FAULT(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),

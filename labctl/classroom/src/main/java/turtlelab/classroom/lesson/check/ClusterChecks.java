@@ -74,6 +74,15 @@ final class ClusterChecks {
         return explain(lab, CheckResult.ofCount("healthy", names, amount));
     }
 
+    /** A voter with a full database is not healthy, but it still votes. */
+    static CheckResult testVoting(CheckContext context, String amount) {
+        var lab = context.lab();
+        var names = lab.names(it -> it.hasLeader()
+                && is(context, it.name(), "voter")
+                && lab.fact(LabFact.OUTSIDER, it.name()).isEmpty());
+        return explain(lab, CheckResult.ofCount("voting", names, amount));
+    }
+
     static CheckResult testClusters(CheckContext context, String amount) {
         int clusters = context.lab().clusters();
         return new CheckResult(Amount.parse(amount).matches(clusters), "clusters: " + clusters);

@@ -17,7 +17,9 @@ class ClusterChecksTest {
         var nodes = Stream.of("turtle1", "turtle2")
                 .map(it -> new ObservedLab.Node(it, "", "", ObservedLab.State.CURRENT, 2))
                 .toList();
-        var lab = new ObservedLab(nodes, "turtle1", List.of(), 2, List.of(), Map.of(), 0, facts);
+        var members =
+                List.of(new ObservedLab.Member("1", "turtle1", false), new ObservedLab.Member("2", "turtle2", true));
+        var lab = new ObservedLab(nodes, "turtle1", members, 2, List.of(), Map.of(), 0, facts);
         var condition = new StepCondition(StepCondition.When.NOW, new Clauses(clauses), "No.", Optional.empty());
         return new StepHistory(List.of(LessonObservation.of(0, lab)), new LessonPlaceholders(lab, Map.of()))
                 .unmet(List.of(condition));
@@ -45,5 +47,13 @@ class ClusterChecksTest {
     void everyCompanionIsAKeyword() {
         assertThat(CheckKeyword.values())
                 .allSatisfy(it -> assertThat(it.companions()).doesNotContain(it));
+    }
+
+    @Test
+    void aFullVoterIsVotingButNotHealthyAndALearnerTheReverse() {
+        var full = Map.of(LabFact.UNHEALTHY.key("turtle1"), "the database is full");
+
+        assertThat(unmet(Map.of(CheckKeyword.HEALTHY, "2"), full)).containsExactly("No. Observed: healthy: turtle2.");
+        assertThat(unmet(Map.of(CheckKeyword.VOTING, "2"), full)).containsExactly("No. Observed: voting: turtle1.");
     }
 }
