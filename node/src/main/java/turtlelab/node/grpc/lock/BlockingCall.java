@@ -1,17 +1,19 @@
 package turtlelab.node.grpc.lock;
 
+import com.google.protobuf.Message;
 import io.grpc.Metadata;
-import java.time.Duration;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.stream.ClientWaiter;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.concurrency.LockWaiter;
+import turtlelab.node.listener.admission.ByteSemaphore;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
@@ -19,19 +21,17 @@ import turtlelab.node.state.auth.RequiredPermission;
  * A server for single-request calls that may block indefinitely. Each runs on its own virtual
  * thread, whose waits are cancelled when the client disconnects.
  */
-final class BlockingCall<Q, A> implements StreamServer<Q, A> {
+final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingCall.class);
 
-    /** Calls of one kind that may wait at once; more are refused as overload. */
-    private static final int MAX_CALLS = 10_000;
-
-    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+    /** A waiting call holds its name several times: in its request, its keys and its subscriptions. */
+    private static final int REQUEST_COPIES = 6;
 
     private final String name;
     private final AuthGuard guard;
     private final Function<Q, RequiredPermission> permission;
     private final Handler<Q, A> handler;
-    private final Semaphore permits = new Semaphore(MAX_CALLS);
+    private final ByteSemaphore memory = new ByteSemaphore(HeapShares.WAITING_CALLS, 0);
 
     /** A handler that responds and ends the call. */
     interface Handler<Q, A> {
@@ -50,11 +50,17 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
         return new Call(sink, guard.authenticate(headers).longLived());
     }
 
+    /** One request of any legal size fits, and leaves room for small ones. */
+    private long costOf(Q request) {
+        return Math.min((long) REQUEST_COPIES * request.getSerializedSize(), memory.capacity() / 4 * 3);
+    }
+
     /** The handler's view of the client. */
     static final class Client<A> {
         private final ResponseSink<A> sink;
         private final AuthInfo auth;
         private final LockWaiter waiter = new LockWaiter();
+        private final ClientWaiter reader = new ClientWaiter();
 
         private Client(ResponseSink<A> sink, AuthInfo auth) {
             this.auth = auth;
@@ -70,15 +76,13 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
             return waiter;
         }
 
-        /** Sends one of several responses, waiting until the client is ready. */
-        void send(A response) throws InterruptedException {
-            if (!sink.isReady()) {
-                while (!sink.isReady()) {
-                    waiter.await(POLL_INTERVAL);
-                }
-                waiter.wake(); // The consumed wakeup may have signalled a key change.
-            }
-            sink.send(response);
+        ResponseSink<A> sink() {
+            return sink;
+        }
+
+        /** The wait for the client to read. */
+        ClientWaiter reader() {
+            return reader;
         }
 
         /** Sends the only response and ends the call. */
@@ -109,7 +113,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
 
         @Override
         public void request(Q request) {
-            if (started || !permits.tryAcquire()) {
+            if (started || !memory.tryAcquire(costOf(request))) {
                 sink.fail(started ? EtcdError.INTERNAL : EtcdError.TOO_MANY_REQUESTS);
                 return;
             }
@@ -127,12 +131,13 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
 
         @Override
         public void ready() {
-            client.waiter.wake();
+            client.reader.wake();
         }
 
         @Override
         public void closed() {
             client.waiter.cancel();
+            client.reader.close();
         }
 
         private void run(Q request) {
@@ -149,7 +154,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
                 LOG.error("{} failed with an internal error", name, bug);
                 sink.fail(EtcdError.INTERNAL);
             } finally {
-                permits.release();
+                memory.release(costOf(request));
             }
         }
     }
