@@ -2,12 +2,16 @@ package turtlelab.node.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +24,6 @@ import turtlelab.api.KVGrpc;
 import turtlelab.api.PutRequest;
 import turtlelab.api.PutResponse;
 import turtlelab.api.RangeRequest;
-import turtlelab.api.WatchCreateRequest;
-import turtlelab.api.WatchGrpc;
-import turtlelab.api.WatchRequest;
-import turtlelab.api.WatchResponse;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
@@ -112,32 +112,15 @@ class ManyRequestsTest {
 
     /** An open call that holds a large request until the returned future is completed. */
     private CompletableFuture<Void> held() throws Exception {
-        var created = new CompletableFuture<WatchResponse>();
+        var _ = KVGrpc.newBlockingStub(channel).range(range("connected"));
+        var method = KVGrpc.getPutMethod().toBuilder().setType(MethodDescriptor.MethodType.CLIENT_STREAMING);
+        var call = channel.newCall(method.build(), CallOptions.DEFAULT);
+        call.start(new ClientCall.Listener<>() {}, new Metadata());
+        call.sendMessage(PutRequest.newBuilder().setKey(utf8("w".repeat(LARGE))).build());
+        eventually("the request is admitted and sent", call::isReady);
         var end = new CompletableFuture<Void>();
-        var requests = WatchGrpc.newStub(channel).watch(new Responses(created));
-        var large = WatchCreateRequest.newBuilder().setKey(utf8("w".repeat(LARGE)));
-        requests.onNext(WatchRequest.newBuilder().setCreateRequest(large).build());
-        assertThat(created.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getCreated())
-                .isTrue();
-        var _ = end.thenRun(() -> requests.onError(new IllegalStateException("enough")));
+        var _ = end.thenRun(() -> call.cancel("enough", null));
         return end;
-    }
-
-    private record Responses(CompletableFuture<WatchResponse> first) implements StreamObserver<WatchResponse> {
-        @Override
-        public void onNext(WatchResponse response) {
-            first.complete(response);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            first.completeExceptionally(failure);
-        }
-
-        @Override
-        public void onCompleted() {
-            first.cancel(false);
-        }
     }
 
     private ListenableFuture<PutResponse> put(String key, int bytes) {

@@ -99,6 +99,10 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
         if (stream == null || stream.isResetSent()) {
             return;
         }
+        if (!stream.state().localSideOpen()) { // gRPC has sent a status, and a second would end the connection.
+            context.executor().execute(this::reset);
+            return;
+        }
         var trailers = stream.isHeadersSent() ? new DefaultHttp2Headers() : headers();
         trailers.setInt("grpc-status", status.getCode().value());
         if (status.getDescription() != null) {

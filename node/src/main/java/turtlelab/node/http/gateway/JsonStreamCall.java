@@ -74,6 +74,7 @@ final class JsonStreamCall<Q extends Message, A> {
                     isUnary && isOneBody
                             ? List.of(requests.only())
                             : requests.next().stream().toList());
+            responses.keepOpen();
             var queue = new ResponseQueue<>(rpc.size(), budget);
             var opened = rpc.open(queue, GrpcHeaders.of(headers));
             var call = new SynchronizedListener<>(opened);

@@ -3,10 +3,13 @@ package turtlelab.node.grpc.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.api.PutRequest;
 import turtlelab.api.PutResponse;
+import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
 
 /**
@@ -34,6 +37,19 @@ class AdmissionFlowControllerTest {
             client.beginWith(early);
             assertThat(PutResponse.parseFrom(client.finish()).getHeader().getRevision())
                     .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aCallThatHasEndedIsNotRefusedAgainWhenItsWaitForMemoryIsOver() throws Exception {
+        var request = new byte[100_000];
+        try (var port = new TestPort(new RequestLimits(128, 1 << 20, 1 << 20, request.length, Duration.ofMillis(500)));
+                var holder = new EagerHttp2Client(port.address(), "/etcdserverpb.KV/Put", request);
+                var ended = new EagerHttp2Client(port.address(), "/etcdserverpb.KV/Unknown", request)) {
+            holder.beginWith(100);
+            ended.beginWith(100);
+
+            assertThat(ended.survivesTheEndOfItsCall()).isTrue();
         }
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import turtlelab.common.base.TestTimeouts;
@@ -22,7 +23,9 @@ final class EagerHttp2Client implements AutoCloseable {
     private static final int DATA = 0;
     private static final int HEADERS = 1;
     private static final int SETTINGS = 4;
+    private static final int RESET = 3;
     private static final int PING = 6;
+    private static final int GO_AWAY = 7;
     private static final int WINDOW_UPDATE = 8;
     private static final int END_OF_STREAM = 1;
     private static final int ACK = 1;
@@ -38,6 +41,7 @@ final class EagerHttp2Client implements AutoCloseable {
     private final byte[] request;
     private int sent;
     private int allowed;
+    private final List<Integer> received = new ArrayList<>();
 
     private record Frame(int type, int stream, ByteBuffer body) {}
 
@@ -75,6 +79,14 @@ final class EagerHttp2Client implements AutoCloseable {
         return Arrays.copyOfRange(answer, 5, answer.length);
     }
 
+    /** Waits until the server resets the stream or gives up the connection, and returns whether the connection lives. */
+    boolean survivesTheEndOfItsCall() throws IOException {
+        while (!received.contains(RESET) && !received.contains(GO_AWAY)) {
+            handle(read());
+        }
+        return !received.contains(GO_AWAY);
+    }
+
     private void sendUpTo(int bytes) throws IOException {
         while (sent < Math.min(bytes, request.length)) {
             int end = Math.min(Math.min(bytes, request.length), sent + MAX_FRAME);
@@ -94,6 +106,7 @@ final class EagerHttp2Client implements AutoCloseable {
     }
 
     private void handle(Frame frame) {
+        received.add(frame.type());
         var body = frame.body();
         if (frame.type() == WINDOW_UPDATE && frame.stream() == STREAM) {
             allowed += body.getInt();

@@ -78,6 +78,7 @@ final class GrpcClients extends BurstClients {
 
     private final class ResponseReader extends SimpleChannelInboundHandler<Object> {
         private final int client;
+        private String lastEvent = "";
 
         ResponseReader(int client) {
             this.client = client;
@@ -100,8 +101,20 @@ final class GrpcClients extends BurstClients {
         }
 
         @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            lastEvent = String.valueOf(event);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            lastEvent = cause.toString();
+        }
+
+        @Override
         public void channelInactive(ChannelHandlerContext context) {
-            end(client, context.channel().config().isAutoRead() ? "the stream ended without a status" : "");
+            end(
+                    client,
+                    context.channel().config().isAutoRead() ? "the stream ended without a status: " + lastEvent : "");
         }
     }
 }

@@ -11,6 +11,9 @@ public interface JsonResponseWriter {
     /** Writes and flushes a part of a response. */
     void writePart(String json, boolean isLast) throws IOException, InterruptedException;
 
+    /** Lifts any idle timeout, because the call has its first request and may now wait for hours. */
+    default void keepOpen() {}
+
     /** Writes an error as the last response. */
     void fail(int httpStatus, String json) throws IOException, InterruptedException;
 

@@ -94,13 +94,18 @@ public final class WebSocketHandler implements Session.Listener, JsonResponseWri
     }
 
     @Override
+    public void keepOpen() {
+        session().setIdleTimeout(Duration.ZERO);
+    }
+
+    @Override
     public void write(String json) throws IOException, InterruptedException {
         writePart(json, true);
     }
 
     @Override
     public void writePart(String json, boolean isLast) throws IOException, InterruptedException {
-        session().setIdleTimeout(Duration.ZERO); // an established stream may stay idle
+
         send(json, isLast);
     }
 

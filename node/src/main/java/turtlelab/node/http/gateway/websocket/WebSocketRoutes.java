@@ -13,7 +13,7 @@ import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletConta
 
 /** The WebSocket routes of all gateway calls, for clients such as browsers. */
 public final class WebSocketRoutes {
-    private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     /** How a browser, which cannot set headers, sends a token. */
     private static final Pattern TOKEN = Pattern.compile("Bearer, *([^ ,]+)");
@@ -43,7 +43,7 @@ public final class WebSocketRoutes {
         container.setMaxTextMessageSize(maxMessageBytes);
         container.setMaxBinaryMessageSize(maxMessageBytes);
         container.setMaxFrameSize(maxMessageBytes);
-        container.setIdleTimeout(FIRST_RESPONSE_TIMEOUT);
+        container.setIdleTimeout(IDLE_TIMEOUT);
         calls.forEach((path, call) -> container.addMapping(path, (request, response) -> open(request, response, call)));
     }
 
