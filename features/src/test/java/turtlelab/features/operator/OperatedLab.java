@@ -68,7 +68,10 @@ final class OperatedLab implements AutoCloseable {
         environment.put("LAB_ROSTER", folder.toString());
         var session = Labctl.session(environment, folder)
                 .with(new StdStreams(InputStream.nullInputStream(), print, print), Terminal.none());
-        int exitCode = new Labctl(session).run(line.split(" ", -1));
+        // etcdctl resolves a file against the JVM's folder, and not against the session's.
+        int exitCode = new Labctl(session)
+                .run(line.replace("snapshot save ", "snapshot save " + folder + "/")
+                        .split(" ", -1));
         return record("labctl " + line, new CommandLineLab.Result(exitCode, output.toString(UTF_8)));
     }
 
@@ -148,7 +151,9 @@ final class OperatedLab implements AutoCloseable {
                 .toList();
     }
 
-    /** The lab's daemons, by the name of the folder in which each runs. A launcher's short-lived children are left out. */
+    /**
+     * The lab's daemons, by the name of the folder in which each runs. A launcher's short-lived children are left out.
+     */
     Map<String, ProcessHandle> findProcesses() {
         var found = new TreeMap<String, ProcessHandle>();
         for (var process : ProcessHandle.allProcesses().toList()) {

@@ -70,14 +70,11 @@ class RandomOperatorIT {
 
     @Test
     void aMemberThatNeverStartedIsSeenAndStarted() throws Exception {
-        play(
-                1,
-                new SplittableRandom(0),
-                it -> it.lab()
-                        .change(
-                                1,
-                                "member add turtle2 --learner --peer-urls="
-                                        + it.lab().peerUrl(2)));
+        play(1, new SplittableRandom(0), operator -> {
+            var lab = operator.lab();
+            assertThat(lab.change(1, "member add turtle2 --learner --peer-urls=" + lab.peerUrl(2)))
+                    .isTrue();
+        });
     }
 
     @Test

@@ -46,6 +46,7 @@ public sealed interface EndpointOwner {
         boolean hasLostPort = lab.faultDaemon().relayModeOf(node) == RelayMode.ALL
                 && lab.faultDaemon().hasDied();
         var taken = hasLostPort ? findOpenAddress(lab, node) : Optional.<InetSocketAddress>empty();
+        // Another command may just have restarted the daemon, which has then opened the port.
         return taken.isPresent() && lab.faultDaemon().hasDied()
                 ? new Foreign(taken.get())
                 : new Launched(launched.get());

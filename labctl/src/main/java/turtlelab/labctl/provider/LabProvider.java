@@ -217,8 +217,8 @@ public final class LabProvider {
     }
 
     /**
-     * Throws a {@link LabException} if another program answers at an endpoint on this host. It must precede every use of
-     * the lab's endpoints that does not go through a snapshot.
+     * Throws a {@link LabException} if another program answers at an endpoint on this host. It must precede every use
+     * of the lab's endpoints that does not go through a snapshot.
      */
     public void requireOwnEndpoints() {
         for (var node : lab.spec().nodes()) {

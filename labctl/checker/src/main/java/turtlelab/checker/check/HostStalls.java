@@ -4,7 +4,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import turtlelab.checker.history.HistoryLine;
 
-/** The intervals in which the host stood still. A cluster owes no progress then, and may need an election afterwards. */
+/**
+ * The intervals in which the host stood still. A cluster owes no progress then, and may need an election afterwards.
+ */
 final class HostStalls {
     /** The end of each stall, by its start. */
     private final NavigableMap<Long, Long> stalls = new TreeMap<>();

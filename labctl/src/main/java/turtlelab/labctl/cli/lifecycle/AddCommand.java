@@ -18,7 +18,8 @@ import turtlelab.labctl.render.ExitCodes;
         description = "The node takes the addresses after those of the last one."
                 + " It joins as a learner and is promoted when it has caught up, so writes never wait for it;"
                 + " if it does not start in time it is removed again. Refuses while the cluster is not healthy."
-                + " It also finishes an interrupted add, and starts a member that `member add` has left at that address."
+                + " It also finishes an interrupted add,"
+                + " and starts a member that `member add` has left at that address."
                 + " `labctl compare add` shows what --voter does to a cluster of one.",
         footer = {"%nExamples:", "  labctl add", "  labctl add turtle4 --voter"})
 public final class AddCommand implements Callable<Integer> {

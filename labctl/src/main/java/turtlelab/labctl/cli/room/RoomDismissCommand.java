@@ -13,9 +13,9 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "dismiss",
         header = "Dismiss seats of your room, and delete those that it hosts.",
-        description =
-                "A hosted seat is deleted for good, with its lab, its keys and its progress."
-                        + " A learner on their own machine only stops sharing, and keeps the lab. All rows are kept for the CSV.",
+        description = "A hosted seat is deleted for good, with its lab, its keys and its progress."
+                + " A learner on their own machine only stops sharing, and keeps the lab."
+                + " All rows are kept for the CSV.",
         footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
 final class RoomDismissCommand extends BaseRoomCommand {
     @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")

@@ -83,14 +83,9 @@ public final class AddNodeAction {
         var changer = member.learner() ? Optional.of(editorAtLeader(status)) : Optional.<MemberEditor>empty();
         try {
             if (!member.started()) {
-                lab.createJoining(
-                        node,
-                        MemberEditor.initialCluster(
-                                lab,
-                                node,
-                                status.members().stream()
-                                        .map(MemberReport::member)
-                                        .toList()));
+                var members =
+                        status.members().stream().map(MemberReport::member).toList();
+                lab.createJoining(node, MemberEditor.initialCluster(lab, node, members));
             }
             new StartAction(lab, progress, options.timeout()).run(List.of(node));
             if (changer.isPresent()) {

@@ -101,9 +101,9 @@ public record ClusterProbe(LiveLab lab) {
     /** The leader's member list, or else that of the node that has applied most: an isolated one may miss a change. */
     public Optional<LabMembership> fetchMembership(LabStatus status) {
         var sources = new ArrayList<>(status.reports());
-        sources.removeIf(it -> it.process().isEmpty() || status.isOutside(it.node()));
+        sources.removeIf(
+                it -> it.process().isEmpty() || it.health() == NodeHealth.PAUSED || status.isOutside(it.node()));
         sources.sort(Comparator.comparing((NodeReport it) -> !status.leader().equals(Optional.of(it)))
-                .thenComparing(it -> it.health() == NodeHealth.PAUSED)
                 .thenComparingLong(
                         it -> -it.status().map(NodeStatus::appliedIndex).orElse(-1L)));
         for (var source : sources) {

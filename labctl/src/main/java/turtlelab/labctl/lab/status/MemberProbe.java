@@ -37,7 +37,8 @@ record MemberProbe(LiveLab lab, LabMembership list) {
         }
         // Without a leader the list may be outdated. With several, a node that it lacks may belong to another cluster.
         boolean isAuthoritative = nodes.report(list.source()).knowsALeader()
-                && nodes.reports().stream().noneMatch(it -> it.knowsALeader() && nodes.isOutside(it.node()));
+                && nodes.reports().stream()
+                        .noneMatch(it -> (it.isHealthy() || it.isFull()) && nodes.isOutside(it.node()));
         return isAuthoritative ? report.withMembership(list) : report;
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
@@ -73,7 +74,9 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
         return Optional.of(areAll ? "run `labctl up`" : "run `labctl start %s`".formatted(names(stopped)));
     }
 
-    /** A member that has run must not start empty: it has forgotten its votes, and could help to elect an empty leader. */
+    /**
+     * A member that has run must not start empty: it has forgotten its votes, and could help to elect an empty leader.
+     */
     private boolean hasLostData(NodeReport report) {
         if (lab.hasWal(report.node())) {
             return false;
@@ -88,7 +91,9 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
 
     private String beginAgain() {
         var spec = lab.spec();
-        var options = (spec.engine() == Engine.ETCD ? " --engine etcd" : "") + (spec.tls() ? " --tls" : "");
+        var options = (spec.engine() == Engine.ETCD ? " --engine etcd" : "")
+                + (spec.tls() ? " --tls" : "")
+                + (spec.driver().equals(LocalDriver.NAME) ? "" : " --driver " + spec.driver());
         return orElse("no node has usable data, and all keys are lost unless you have a snapshot:"
                 + " run `labctl down` and `labctl up%s`, with --from for the snapshot".formatted(options));
     }
@@ -118,10 +123,12 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
                         .thenComparing(it -> !isUnusable(it))
                         .thenComparingLong(
                                 it -> it.status().map(NodeStatus::commitIndex).orElse(0L)));
-        var text =
-                "the quorum is gone unless the missing members come back. To go on with %1$s alone, run `labctl stop`"
-                        + " and `labctl start %1$s --force-new-cluster`. Keys that it lacks are lost";
-        return orElse(text.formatted(survivor.node().name())) + restoreHint();
+        var save = "`labctl ctl --endpoints %s snapshot save before-recovery.db`, "
+                .formatted(lab.endpoint(survivor.node()));
+        var text = "the quorum is gone unless the missing members come back. To go on with %1$s alone,"
+                + " run %2$s`labctl stop` and `labctl start %1$s --force-new-cluster`. Keys that it lacks are lost";
+        return orElse(text.formatted(survivor.node().name(), survivor.status().isPresent() ? save : ""))
+                + restoreHint();
     }
 
     private String orElse(String step) {
@@ -160,7 +167,9 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
         return status.split().filter(ClusterSplit::sharesMemberId).isPresent() ? RESTORE_HINT : "";
     }
 
-    /** Whether the node cannot take part with the data that it has. Nodes that only need a start have been dealt with. */
+    /**
+     * Whether the node cannot take part with the data that it has. Nodes that only need a start have been dealt with.
+     */
     private boolean isUnusable(NodeReport report) {
         return report.health() == NodeHealth.CORRUPT
                 || status.member(report.node()).filter(status::runs).isEmpty();
@@ -198,7 +207,8 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
             return "authentication is on: export ETCDCTL_USER=root:PASSWORD, and ask again";
         }
         return ("drop the old revisions with `labctl ctl compaction %d --physical`, then run `labctl ctl defrag` and"
-                        + " `labctl ctl alarm disarm`. If it fills again at once, delete keys or raise quota-backend-bytes")
+                        + " `labctl ctl alarm disarm`."
+                        + " If it fills again at once, delete keys or raise quota-backend-bytes")
                 .formatted(revision);
     }
 

@@ -51,8 +51,8 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
     }
 
     /**
-     * The parser of kubectl is not at hand, so this reading errs on the safe side. The command must come first, every word
-     * with a dash counts as a flag, and the word after a flag counts as its value.
+     * The parser of kubectl is not at hand, so this reading errs on the safe side. The command must come first, every
+     * word with a dash counts as a flag, and the word after a flag counts as its value.
      */
     private static ParsedCommand ofKubectl(List<String> args) {
         int length = 1;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,6 @@ class LessonProfileTest {
                 "etcdctl bogus",
                 "etcdctl lock a id &",
                 "etcdctl --user get lock a id &",
-                "etcdctl --prefix get lock a id",
                 "etcdctl watch a -- id &",
                 "etcdctl watch -i &",
                 "etcdctl watch a",
@@ -56,7 +56,7 @@ class LessonProfileTest {
                 "labctl doctor --report=x",
                 "labctl check /tmp/x",
                 "labctl fault script ../x.yaml",
-                "labctl dns add a --provider route53",
+                "labctl dns add a 127.0.0.2 --provider route53",
                 "labctl kube up -- --audit-log-path=x",
                 "labctl time --seat 2",
                 "kubectl get pods --kubeconfig x",
@@ -95,7 +95,12 @@ class LessonProfileTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"labctl up --nodes {clusters}", "labctl status --force", "labctl kube up -- --audit-log-path=x"})
+            strings = {
+                "labctl up --nodes {clusters}",
+                "labctl status --force",
+                "labctl ctl --prefix get lock a id",
+                "labctl kube up -- --audit-log-path=x"
+            })
     void aLineThatItsProgramRejectsNeverRuns(String line) {
         assertThatThrownBy(() -> check(line.substring("labctl ".length()))).isInstanceOf(RefusedLineException.class);
     }
@@ -125,6 +130,20 @@ class LessonProfileTest {
                     .isNotEmpty()
                     .allSatisfy(LessonCommands::validate);
         }
+    }
+
+    @Test
+    void theCommandsOfAnIncidentAreCheckedToo() {
+        var incident = BuiltInLessons.incidents(ProgramLocator.ofThisMachine(Map.of()))
+                .sources()
+                .getFirst();
+        var files = new HashMap<>(incident.files());
+        files.put(
+                RawLesson.RULES,
+                files.get(RawLesson.RULES).replaceFirst("- (labctl|etcdctl) .*", "- labctl exec turtle1 id"));
+
+        assertThatThrownBy(() -> LessonCommands.validate(new RawLesson("own", "own", files)))
+                .hasMessageContaining("`labctl exec` could reach beyond your lab");
     }
 
     private static ParsedCommand check(String line) {

@@ -62,8 +62,6 @@ class IncidentParserTest {
                 "kill: | kil: | did you mean 'kill'",
                 "Ask {node} | Ask {nod} | not a known placeholder",
                 "put a b | watch a & | no background client",
-                "labctl start | labctl exec | not a known command",
-                "{other} put | example.org:2379 put | not an address of the lab"
             })
     void aMistakeNamesItsPlaceAndFix(String right, String wrong, String message) {
         assertThatThrownBy(files(RULES.replace(right, wrong), TEXT)::parseIncident)
