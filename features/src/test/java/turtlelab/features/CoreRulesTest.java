@@ -38,7 +38,7 @@ class CoreRulesTest {
     private static final String CLI = "turtlelab.labctl.cli..";
 
     private static final List<Path> FOLDERS = Stream.of("features", "labctl", "labctl/checker", "labctl/classroom")
-            .map(it -> Path.of("..", it, "target/classes"))
+            .map(it -> Path.of("..", it, "target/classes/turtlelab"))
             .toList();
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(FOLDERS);
 

@@ -37,8 +37,9 @@ class FairCheckIT {
         try (var lab = new CommandLineLab(folder)) {
             lab.script("labctl up; labctl add");
             assertThat(lab.succeed("fault script random --show --for 30m")).doesNotContain("halves");
-            assertThat(lab.succeed("check --for 8s --faults random --seed 3 --recovery 20s"))
-                    .contains("A lab of 4");
+            assertThat(lab.run("check --for 8s --faults random --seed 3").output())
+                    .contains("A lab of 4", "healed: ")
+                    .doesNotContain("aborted");
 
             var id = Json.read(lab.succeed("status turtle2 --json")).at("/0/id").asText();
             eventually(

@@ -54,7 +54,7 @@ class RandomOperatorIT {
         var random = new SplittableRandom(seed);
         int nodes = random.nextInt(4) == 0 ? 1 : 3;
         var mishaps = random.ints(random.nextInt(1, MAX_MISHAPS + 1), 0, Mishap.values().length)
-                .mapToObj(it -> Mishap.values()[it])
+                .mapToObj(List.of(Mishap.values())::get)
                 .toList();
         play(nodes, random, operator -> {
             operator.lab().note("# seed %d: %s".formatted(seed, mishaps));

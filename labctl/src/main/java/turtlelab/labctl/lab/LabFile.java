@@ -57,15 +57,15 @@ public final class LabFile {
             throw LabException.invalid(
                     "there is no %s: `labctl init` writes a lab.yaml, --lab FILE names another file".formatted(file));
         }
-        return lab(YamlFile.read(file));
+        return toSpec(YamlFile.read(file));
     }
 
     /** Like {@link #read}, but from a text; the name is used in messages. */
     static LabSpec parse(String name, String text) {
-        return lab(YamlFile.of(name, new DecodedText(text, true)));
+        return toSpec(YamlFile.of(name, new DecodedText(text, true)));
     }
 
-    private static LabSpec lab(YamlFile file) {
+    private static LabSpec toSpec(YamlFile file) {
         return file.expand("nodes", NodeDraft::expand).as(Draft.class, Draft::spec);
     }
 

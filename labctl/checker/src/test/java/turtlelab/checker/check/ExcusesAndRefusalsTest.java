@@ -113,7 +113,7 @@ class ExcusesAndRefusalsTest {
 
     private void stall(int seconds) {
         history.then(at -> new HistoryLine.Stall(at, at + TimeUnit.SECONDS.toNanos(seconds)))
-                .after(seconds * 1000);
+                .after(seconds * 1000L);
     }
 
     @Test

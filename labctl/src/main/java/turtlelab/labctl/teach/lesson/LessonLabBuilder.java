@@ -49,7 +49,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         new LessonServices(host.folder()).start(lessonSetup);
         runLines(lessonSetup.first());
         if (lessonSetup.size() > 0) {
-            var lab = host.live(lab(lessonSetup));
+            var lab = host.live(toSpec(lessonSetup));
             provision(lab, lessonSetup);
             start(lab, lessonSetup);
             putKeys(lab, lessonSetup.keys());
@@ -102,7 +102,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 && report.log().entries().stream().anyMatch(it -> it.kind().equals("version"));
     }
 
-    private LabSpec lab(LessonSetup lessonSetup) {
+    private LabSpec toSpec(LessonSetup lessonSetup) {
         var described = host.described();
         var first = described.nodes().getFirst();
         var programs = runner.checker().programs(runner.lesson());
