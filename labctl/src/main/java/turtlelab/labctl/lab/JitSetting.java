@@ -5,7 +5,7 @@ import java.util.Map;
 import turtlelab.drivers.exec.ShellCommand;
 
 /**
- * The JIT of a lab's nodes. A lab is mostly young and idle, where C2 costs more than it gains, so nodes on this host get
+ * The JIT of a lab's nodes. A lab is mostly young and idle, where C2 costs more than it gains, so local nodes get
  * C1 alone. Installed services keep the tiered JIT. docs/reference/performance.md has the measurements.
  */
 public enum JitSetting {

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** A way to read the state on a thread that must not wait while a leader's snapshot is loaded, such as an event loop. */
+/** A way to read the state on a thread that must not wait while a snapshot is loaded, such as an event loop. */
 public final class NonBlockingRead {
     private static final ScopedValue<Boolean> ACTIVE = ScopedValue.newInstance();
 

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.List;
 
-/** A transport's encoding of a response that is sent in parts: its beginning, the elements of its last field, its end. */
+/** A transport's encoding of a response in parts: its beginning, the elements of its last field, its end. */
 public interface ResponseFormat {
     /** How many times its size an unsent response takes in memory. */
     int copies();

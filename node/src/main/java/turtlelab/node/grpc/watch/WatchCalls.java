@@ -75,16 +75,14 @@ public final class WatchCalls {
             implements StreamListener<WatchRequest> {
         @Override
         public void request(WatchRequest request) {
-            sender.stream()
-                    .request(
-                            switch (request.getRequestUnionCase()) {
-                                case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
-                                case CANCEL_REQUEST ->
-                                    new WatchStreamRequest.Cancel(
-                                            request.getCancelRequest().getWatchId());
-                                case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
-                                case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
-                            });
+            var mapped = switch (request.getRequestUnionCase()) {
+                case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
+                case CANCEL_REQUEST ->
+                    new WatchStreamRequest.Cancel(request.getCancelRequest().getWatchId());
+                case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
+                case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
+            };
+            sender.stream().request(mapped);
         }
 
         @Override

@@ -26,7 +26,7 @@ final class RequestStream<Q extends Message> {
     /** A body may last hours and is not charged to the memory budget, so requests must be small. */
     static final int MAX_REQUEST_BYTES = 64 * 1024;
 
-    /** Jackson's default pool would keep the buffers of the largest request for as long as the stream's thread lives. */
+    /** Jackson's default pool would keep the buffers of the largest request until the stream's thread ends. */
     private static final JsonMapper JSON = new JsonMapper(JsonFactory.builder()
             .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
             .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)

@@ -79,7 +79,7 @@ final class EagerHttp2Client implements AutoCloseable {
         return Arrays.copyOfRange(answer, 5, answer.length);
     }
 
-    /** Waits until the server resets the stream or gives up the connection, and returns whether the connection lives. */
+    /** Waits until the server resets the stream or gives up the connection, and returns false for the latter. */
     boolean survivesTheEndOfItsCall() throws IOException {
         while (!received.contains(RESET) && !received.contains(GO_AWAY)) {
             handle(read());
