@@ -26,7 +26,8 @@ record HttpStubServer(ServerSocket socket, String scheme, Tls tls) implements Au
     private static final int MAX_CLIENTS = 100;
     private static final String LENGTH = "content-length:";
     private static final String BODY = """
-            {"health":"true","members":[{"id":"1"}],"action":"set","node":{"key":"/k","value":"v"}}
+            {"health":"true","members":[{"id":"1"}],"action":"set","node":{"key":"/k","value":"v"},
+            "header":{"member_id":"1"},"leader":"1"}
             """;
     private static final String RESPONSE =
             "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s".formatted(BODY.length(), BODY);

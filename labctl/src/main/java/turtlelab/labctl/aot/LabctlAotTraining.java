@@ -16,6 +16,8 @@ import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
@@ -33,7 +35,7 @@ import turtlelab.labctl.teach.lesson.LessonTraining;
 public final class LabctlAotTraining {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String STUB_LAB = """
-            ports: {client: %d}
+            ports: {client: %d, peer: %d}
             nodes: [{name: turtle1, local: 127.0.0.1, vm: 127.0.0.1}]
             """;
 
@@ -109,9 +111,13 @@ public final class LabctlAotTraining {
 
     /** Runs the commands that inspect a lab, whose only node is a stub. */
     private void trainLab(Path folder, boolean withLesson) throws IOException, InterruptedException {
-        try (var node = HttpStubServer.plain()) {
+        try (var node = HttpStubServer.plain();
+                var peer = HttpStubServer.plain()) {
             var file = Files.createDirectories(folder).resolve(LabFile.NAME);
-            Files.writeString(file, STUB_LAB.formatted(node.socket().getLocalPort()));
+            Files.writeString(
+                    file,
+                    STUB_LAB.formatted(
+                            node.socket().getLocalPort(), peer.socket().getLocalPort()));
             var lab = LiveLab.on(LabFile.read(file), LabFolder.beside(file));
             lab.folder().record(lab.spec());
             if (withLesson) {
@@ -119,8 +125,20 @@ public final class LabctlAotTraining {
                 run("lesson show");
                 expect(ExitCodes.CHECK_FAILED, "lesson check");
             }
-            expect(ExitCodes.UNHEALTHY, "status"); // the node has no process
+            trainStatus(lab);
+        }
+    }
+
+    /** labctl asks only a node that has a process, so one stands in. The stub's member list makes it unhealthy. */
+    private void trainStatus(LiveLab lab) throws IOException, InterruptedException {
+        var log = lab.driver().location(lab.spec().nodes().getFirst()).log();
+        var process = new DetachedProcess(Files.createDirectories(log.resolveSibling("")), log);
+        process.launch(List.of(), ShellCommand.of("sleep", String.valueOf(TIMEOUT.toSeconds())));
+        try {
+            expect(ExitCodes.UNHEALTHY, "status");
             run("fault list", "ctl version");
+        } finally {
+            process.kill();
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.zip.ZipOutputStream;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.SFChunk;
+import turtlelab.node.base.HeapShares;
 
 /**
  * An MVStore file store that compacts chunks without reading the clock, so that the same changes
@@ -34,8 +35,10 @@ abstract class DeterministicFileStore extends RandomAccessStore {
         if (!hasPersistentData() || getChunksFillRate() >= targetFillRate) {
             return false;
         }
+        // MVStore asks for 16 MB at once, and holds them up to four times while it writes.
+        int limit = (int) Math.min(write, 2 * HeapShares.UNCOMMITTED);
         var moved = new boolean[1];
-        getMvStore().executeFilestoreOperation(() -> moved[0] = rewriteChunks(write, 100));
+        getMvStore().executeFilestoreOperation(() -> moved[0] = rewriteChunks(limit, 100));
         return moved[0];
     }
 
