@@ -105,7 +105,7 @@ final class OperatedLab implements AutoCloseable {
     /** Sends a change, and repeats it while a young cluster refuses changes. Returns whether it was acknowledged. */
     boolean change(int node, String line) throws InterruptedException {
         var last = new AtomicReference<ShellOutput>();
-        Deadline.in(Duration.ofSeconds(6), Clock.SYSTEM).await(Duration.ofMillis(500), () -> {
+        Deadline.in(TestTimeouts.ofSeconds(6), Clock.SYSTEM).await(Duration.ofMillis(500), () -> {
             last.set(etcdctl(node, line));
             return !last.get().err().contains("unhealthy cluster");
         });

@@ -33,6 +33,9 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
         }
         var command = args.equals(typed) ? asTyped : ParsedCommand.parse(args, variables);
         var rule = ruleOf(command);
+        if (profile == CommandProfile.LESSON && typed.getFirst().matches("etcdctl|etcdutl")) {
+            checkVerb(typed, command);
+        }
         checkFlags(command, rule);
         for (int i = 0; i < command.operands().size(); i++) {
             var operand = command.operands().get(i);
@@ -58,6 +61,22 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
             if (word.startsWith("@") && !isClient) {
                 throw new RefusedLineException("'%s' would read a file: write the arguments out".formatted(word));
             }
+        }
+    }
+
+    /**
+     * A lesson may run the real etcdctl. While that looks for its command, it takes the word after any flag but its
+     * global switches for a value, and so could find another command than our parser has.
+     */
+    private static void checkVerb(List<String> typed, ParsedCommand command) {
+        int at = 1;
+        while (at < typed.size() && typed.get(at).startsWith("-")) {
+            boolean isWhole = typed.get(at).matches("(?s).*=.*|-[^-].+|--(debug|hex|insecure-.*)");
+            at += isWhole ? 1 : 2;
+        }
+        var verb = command.name().split(" ", -1)[1];
+        if (!command.isClientHelp() && (at >= typed.size() || !verb.startsWith(typed.get(at)))) {
+            throw new RefusedLineException("write the flags of `%s` after that word".formatted(verb));
         }
     }
 

@@ -130,11 +130,7 @@ enum ValueRule {
                         what + " can only be the etcd that the lesson names");
             case SETTING -> checkSetting(what, value);
             case NAME -> require(!value.contains("/"), what + " takes a name here, and no path");
-            case HOST -> {
-                if (value.matches("(?s).*[.:].*") && !value.matches("\\{\\w+\\.(id|name)}")) {
-                    scope.checkAddresses(value);
-                }
-            }
+            case HOST -> checkHost(value, scope);
             case LOCAL -> require(value.equals("local"), what + " can only be local here");
             case TEST_DOMAIN -> require(value.endsWith(".test"), what + " must end in .test here");
             case FORMAT -> require(value.matches("[a-z]+"), what + " takes a format such as json here");
@@ -142,6 +138,12 @@ enum ValueRule {
                 require(
                         value.matches("/api/v1/namespaces/[a-z-]+/(configmaps|secrets)[\\w?=&/-]*"),
                         what + " can only read config maps and secrets here");
+        }
+    }
+
+    private static void checkHost(String value, LessonScope scope) {
+        if (value.matches("(?s).*[.:].*") && !value.matches("\\{\\w+\\.(id|name)}")) {
+            scope.checkAddresses(value);
         }
     }
 

@@ -30,6 +30,8 @@ class LessonProfileTest {
                 "labctl status --watch",
                 "labctl status --bogus",
                 "etcdctl bogus",
+                "etcdctl --prefix get lock a id",
+                "etcdctl --prefix get watch a -- id",
                 "etcdctl lock a id &",
                 "etcdctl --user get lock a id &",
                 "etcdctl watch a -- id &",
@@ -56,7 +58,7 @@ class LessonProfileTest {
                 "labctl doctor --report=x",
                 "labctl check /tmp/x",
                 "labctl fault script ../x.yaml",
-                "labctl dns add a 127.0.0.2 --provider route53",
+                "labctl dns records --api http://other.invalid",
                 "labctl kube up -- --audit-log-path=x",
                 "labctl time --seat 2",
                 "kubectl get pods --kubeconfig x",
@@ -95,12 +97,7 @@ class LessonProfileTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "labctl up --nodes {clusters}",
-                "labctl status --force",
-                "labctl ctl --prefix get lock a id",
-                "labctl kube up -- --audit-log-path=x"
-            })
+            strings = {"labctl up --nodes {clusters}", "labctl status --force", "labctl kube up -- --audit-log-path=x"})
     void aLineThatItsProgramRejectsNeverRuns(String line) {
         assertThatThrownBy(() -> check(line.substring("labctl ".length()))).isInstanceOf(RefusedLineException.class);
     }
