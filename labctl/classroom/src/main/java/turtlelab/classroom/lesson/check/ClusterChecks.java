@@ -69,9 +69,16 @@ final class ClusterChecks {
     static CheckResult testHealthy(CheckContext context, String amount) {
         var lab = context.lab();
         boolean countsAll = context.has(CheckKeyword.CLUSTERS);
-        var names = lab.names(it -> lab.isHealthy(it)
+        var names = lab.names(it -> isHealthy(context, it)
                 && (countsAll || lab.fact(LabFact.OUTSIDER, it.name()).isEmpty()));
         return explain(lab, CheckResult.ofCount("healthy", names, amount));
+    }
+
+    /** A check that names an alarm judges it in that clause, and can so ask for a full but working cluster. */
+    private static boolean isHealthy(CheckContext context, ObservedLab.Node node) {
+        return context.has(CheckKeyword.ALARM)
+                ? node.hasLeader()
+                : context.lab().isHealthy(node);
     }
 
     /** A voter with a full database is not healthy, but it still votes. */
@@ -161,7 +168,7 @@ final class ClusterChecks {
             case "running" -> node.anyMatch(ObservedLab.Node::runs);
             case "stopped" -> node.anyMatch(it -> it.state() == ObservedLab.State.STOPPED);
             case "paused" -> node.anyMatch(it -> it.state() == ObservedLab.State.PAUSED);
-            case "healthy" -> node.anyMatch(lab::isHealthy);
+            case "healthy" -> node.anyMatch(it -> isHealthy(context, it));
             case "isolated" -> lab.fact(LabFact.CUT, name).equals(Optional.of("both"));
             case "cut-in" -> lab.fact(LabFact.CUT, name).equals(Optional.of("in"));
             case "slow" -> lab.fact(LabFact.SLOW_DISK, name).isPresent();

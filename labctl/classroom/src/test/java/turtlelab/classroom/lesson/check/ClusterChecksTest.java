@@ -56,4 +56,14 @@ class ClusterChecksTest {
         assertThat(unmet(Map.of(CheckKeyword.HEALTHY, "2"), full)).containsExactly("No. Observed: healthy: turtle2.");
         assertThat(unmet(Map.of(CheckKeyword.VOTING, "2"), full)).containsExactly("No. Observed: voting: turtle1.");
     }
+
+    @Test
+    void aCheckCanAskForAnAlarmOnOtherwiseHealthyNodes() {
+        var full = Map.of(LabFact.UNHEALTHY.key("turtle1"), "the database is full", "alarm", "NOSPACE");
+
+        assertThat(unmet(Map.of(CheckKeyword.HEALTHY, "2", CheckKeyword.ALARM, "NOSPACE"), full))
+                .isEmpty();
+        assertThat(unmet(Map.of(CheckKeyword.HEALTHY, "2", CheckKeyword.ALARM, "none"), full))
+                .isNotEmpty();
+    }
 }
