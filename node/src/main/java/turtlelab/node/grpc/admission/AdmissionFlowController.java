@@ -215,7 +215,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     /** Returns a listener that releases a stream's memory when it closes. */
     private Http2Connection.Listener closeListener() {
         return new Http2ConnectionAdapter() {
-            /** A call that has its status needs no more of its request, even if the client never closes its side. */
+            // A call that has its status needs no more of its request, even if the client never closes its side.
             @Override
             public void onStreamHalfClosed(Http2Stream stream) {
                 StreamAdmission state = stream.getProperty(stateKey);

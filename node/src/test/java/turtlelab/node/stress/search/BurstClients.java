@@ -44,6 +44,10 @@ abstract class BurstClients implements AutoCloseable {
         return isAnswered ? burst.clients() - answered.size() : 0;
     }
 
+    final long receivedBytes() {
+        return receivedBytes.get();
+    }
+
     final boolean haveEnded() {
         return outcomes.size() == burst.clients();
     }

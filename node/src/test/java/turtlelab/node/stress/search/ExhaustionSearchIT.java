@@ -31,6 +31,8 @@ final class ExhaustionSearchIT {
     /** The page cache, the newest log entries, accounts and leases remain after all clients and keys are gone. */
     private static final int RETAINED_MB = 22;
 
+    private static final int PROGRESS_BYTES = 50_000_000;
+
     @TempDir
     private Path directory;
 
@@ -109,7 +111,14 @@ final class ExhaustionSearchIT {
                 ? new GrpcClients(burst, node.address())
                 : new JsonClients(burst, node.address());
         connected.add(clients);
-        node.await("no client waits for a response", clients::waiting, it -> it == 0);
+        // Gigabytes of responses take minutes on a busy machine, so the timeout applies to a standstill.
+        while (clients.waiting() > 0) {
+            long before = clients.receivedBytes();
+            node.await(
+                    "no client waits for a response",
+                    clients::waiting,
+                    it -> it == 0 || clients.receivedBytes() > before + PROGRESS_BYTES);
+        }
         clients.errors().forEach((error, count) -> steps.add("    " + count + " x " + error));
         if (clients.haveEnded()) {
             clients.close();
