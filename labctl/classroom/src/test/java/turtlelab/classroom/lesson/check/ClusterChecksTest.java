@@ -59,7 +59,7 @@ class ClusterChecksTest {
 
     @Test
     void aCheckCanAskForAnAlarmOnOtherwiseHealthyNodes() {
-        var full = Map.of(LabFact.UNHEALTHY.key("turtle1"), "the database is full", "alarm", "NOSPACE");
+        var full = Map.of(LabFact.UNHEALTHY.key("turtle1"), "the database is full", LabFact.ALARM.key(), "NOSPACE");
 
         assertThat(unmet(Map.of(CheckKeyword.HEALTHY, "2", CheckKeyword.ALARM, "NOSPACE"), full))
                 .isEmpty();
