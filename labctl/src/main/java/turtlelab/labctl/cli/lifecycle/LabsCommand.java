@@ -59,7 +59,7 @@ public final class LabsCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private static List<Row> probe(List<LabRegistry.Entry> labs) throws InterruptedException {
+    private List<Row> probe(List<LabRegistry.Entry> labs) throws InterruptedException {
         var all = labs.stream()
                 .flatMap(it -> it.descriptor().endpoints().stream())
                 .toList();
@@ -82,7 +82,7 @@ public final class LabsCommand implements Callable<Integer> {
     }
 
     /** Only the user's own labs can be told from another program at their addresses. */
-    private static boolean isDisplaced(LabRegistry.Entry entry, String url) {
+    private boolean isDisplaced(LabRegistry.Entry entry, String url) {
         if (!entry.user().equals(System.getProperty("user.name"))) {
             return false;
         }
@@ -92,7 +92,8 @@ public final class LabsCommand implements Callable<Integer> {
             if (spec.isEmpty()) {
                 return false;
             }
-            var lab = LiveLab.on(spec.get(), folder);
+            var driver = run.session().drivers().open(LocalDriver.NAME, folder.path());
+            var lab = new LiveLab(spec.get(), folder, driver, run.session().context());
             return lab.spec().nodes().stream().anyMatch(it -> lab.endpoint(it).equals(url) && lab.isDisplaced(it));
         } catch (LabException _) { // its record is damaged
             return false;
