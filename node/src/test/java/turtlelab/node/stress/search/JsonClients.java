@@ -64,7 +64,10 @@ final class JsonClients extends BurstClients {
             var reader = new ResponseReader(client);
             connection.pipeline().addLast(reader);
             if (burst.transport() == Burst.Transport.WEBSOCKET) {
-                var _ = reader.handshaker.handshake(connection);
+                // On another thread, the response could arrive before the handshake has added its encoder.
+                connection.eventLoop().execute(() -> {
+                    var _ = reader.handshaker.handshake(connection);
+                });
             } else {
                 post(connection);
             }
