@@ -136,7 +136,7 @@ public final class LabctlAotTraining {
         process.launch(List.of(), ShellCommand.of("sleep", String.valueOf(TIMEOUT.toSeconds())));
         try {
             expect(ExitCodes.UNHEALTHY, "status");
-            run("fault list", "ctl version");
+            run("fault list", "ctl version", "ctl --timeout=60s --total-timeout=60s set k v");
         } finally {
             process.kill();
         }

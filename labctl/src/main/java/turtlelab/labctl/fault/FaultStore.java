@@ -23,7 +23,10 @@ import turtlelab.labctl.lab.FaultDaemonProcess;
  */
 public final class FaultStore {
 
-    private static final JsonMapper JSON = new JsonMapper();
+    /** A lazy holder: a client command creates a store that it never reads, and Jackson is slow to start. */
+    private static final class Lazy {
+        static final JsonMapper JSON = new JsonMapper();
+    }
 
     private final FaultDaemonProcess daemon;
     private final Path file;
@@ -94,7 +97,9 @@ public final class FaultStore {
 
     private static <T> Optional<T> load(Path from, Class<T> type) {
         try {
-            return Files.exists(from) ? Optional.of(JSON.readValue(Files.readAllBytes(from), type)) : Optional.empty();
+            return Files.exists(from)
+                    ? Optional.of(Lazy.JSON.readValue(Files.readAllBytes(from), type))
+                    : Optional.empty();
         } catch (JsonProcessingException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,
@@ -107,7 +112,7 @@ public final class FaultStore {
 
     private static void store(Path to, Object value) {
         try {
-            AtomicFile.write(to, JSON.writeValueAsString(value));
+            AtomicFile.write(to, Lazy.JSON.writeValueAsString(value));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
