@@ -1,12 +1,10 @@
 package turtlelab.common.base;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import turtlelab.common.host.HostTerminal;
 
 /**
  * A program's standard streams: stdout is for results, stderr for progress and errors.
@@ -21,7 +19,7 @@ public record StdStreams(InputStream in, PrintStream out, PrintStream err, Boole
 
     /** The streams of this process. */
     public static StdStreams ofProcess() {
-        return new StdStreams(System.in, System.out, System.err, StdStreams::isDescriptorSeparate);
+        return new StdStreams(System.in, System.out, System.err, HostTerminal::isErrSeparate);
     }
 
     /** Returns a copy whose output passes through these filters. */
@@ -32,16 +30,5 @@ public record StdStreams(InputStream in, PrintStream out, PrintStream err, Boole
     /** Whether these are the process's own, so that a child may simply inherit them. */
     public boolean areInheritable() {
         return in.equals(System.in) && out.equals(System.out) && err.equals(System.err);
-    }
-
-    private static boolean isDescriptorSeparate() {
-        var err = Path.of("/dev/fd/2");
-        try {
-            boolean isTerminal = Files.isSymbolicLink(err)
-                    && Files.readSymbolicLink(err).toString().matches("/dev/(pts/|tty).*");
-            return !isTerminal && !Files.isSameFile(Path.of("/dev/fd/1"), err);
-        } catch (IOException _) {
-            return true;
-        }
     }
 }

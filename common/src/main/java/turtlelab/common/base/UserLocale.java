@@ -3,10 +3,11 @@ package turtlelab.common.base;
 import com.google.common.base.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostSystem;
+import turtlelab.common.host.ProcFs;
 
 /**
  * The user's locale. The JVM decodes arguments and paths by its locale, so the launchers give it
@@ -54,15 +55,14 @@ public final class UserLocale {
     /** Whether the user typed the replacement character itself. Only Linux can tell. */
     private static boolean isCommandLineIntact() {
         try {
-            return isUtf8() && Utf8.isWellFormed(Files.readAllBytes(Path.of("/proc/self/cmdline")));
+            return isUtf8() && Utf8.isWellFormed(Files.readAllBytes(ProcFs.ofSelf("cmdline")));
         } catch (IOException _) {
             return false;
         }
     }
 
     private static boolean isUtf8() {
-        return "UTF-8".equals(System.getProperty("native.encoding"))
-                || System.getProperty("os.name", "").startsWith("Mac");
+        return "UTF-8".equals(System.getProperty("native.encoding")) || HostSystem.current() != HostSystem.LINUX;
     }
 
     private static String explain(String what, String fix) {

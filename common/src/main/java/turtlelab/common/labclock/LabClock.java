@@ -60,11 +60,18 @@ public final class LabClock {
 
     /** The clock in this file; a new one runs at full speed. */
     public static LabClock open(Path path, Clock host) throws IOException {
-        try (var file = FileChannel.open(path, CREATE, READ, WRITE)) {
+        create(path);
+        try (var file = FileChannel.open(path, READ, WRITE)) {
+            return new LabClock(file.map(FileChannel.MapMode.READ_WRITE, 0, SIZE), host);
+        }
+    }
+
+    /** Creates the file if it is missing, without mapping it. Windows does not delete a file that is mapped. */
+    public static void create(Path path) throws IOException {
+        try (var file = FileChannel.open(path, CREATE, WRITE)) {
             while (file.size() < SIZE) { // a sparse file could not be filled on a full disk
                 file.write(ByteBuffer.allocate(SIZE), 0);
             }
-            return new LabClock(file.map(FileChannel.MapMode.READ_WRITE, 0, SIZE), host);
         }
     }
 

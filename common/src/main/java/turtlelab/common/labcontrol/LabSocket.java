@@ -11,8 +11,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import turtlelab.common.host.HostFiles;
 
 /**
  * The owner-only Unix control socket in the directory of a node or fault daemon. Requests and
@@ -42,7 +42,7 @@ public record LabSocket(Path data) {
         Files.deleteIfExists(file());
         var server = open(
                 address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
-        Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-------"));
+        HostFiles.restrictToOwner(file());
         return server;
     }
 
@@ -86,14 +86,22 @@ public record LabSocket(Path data) {
         T open(UnixDomainSocketAddress address) throws IOException;
     }
 
+    private <T> T open(Opener<T> opener) throws IOException {
+        try {
+            return openByShortPath(opener);
+        } catch (UnsupportedOperationException e) {
+            throw new IOException("this system has no Unix sockets", e);
+        }
+    }
+
     /**
      * Socket addresses are limited in length, so a long path is reached through a symbolic link.
      */
-    private <T> T open(Opener<T> opener) throws IOException {
+    private <T> T openByShortPath(Opener<T> opener) throws IOException {
         if (file().toString().getBytes(UTF_8).length <= MAX_ADDRESS_BYTES) {
             return opener.open(UnixDomainSocketAddress.of(file()));
         }
-        var temporary = Files.createTempDirectory(Path.of("/tmp"), "turtle");
+        var temporary = Files.createTempDirectory(HostFiles.shortTempFolder(), "turtle");
         var link = temporary.resolve("data");
         try {
             Files.createSymbolicLink(link, data.toAbsolutePath());

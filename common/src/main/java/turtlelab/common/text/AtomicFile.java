@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import turtlelab.common.host.HostFiles;
 
 /**
  * Atomic replacement of a small file: a reader sees the old or the new content, even if the writer
@@ -22,7 +22,9 @@ public final class AtomicFile {
     public static void writePrivately(Path file, String text) {
         try {
             var folder = file.toAbsolutePath().resolveSibling("");
-            replace(file, Files.createTempFile(folder, ".", ".new"), text);
+            var fresh = Files.createTempFile(folder, ".", ".new");
+            HostFiles.restrictToOwner(fresh);
+            replace(file, fresh, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -31,7 +33,7 @@ public final class AtomicFile {
     private static void replace(Path file, Path fresh, String text) {
         try {
             try {
-                Files.move(Files.writeString(fresh, text), file, StandardCopyOption.ATOMIC_MOVE);
+                HostFiles.replace(file, Files.writeString(fresh, text));
             } finally {
                 Files.deleteIfExists(fresh);
             }

@@ -10,7 +10,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -30,6 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemReader;
+import turtlelab.common.host.HostFiles;
 import turtlelab.common.text.AtomicFile;
 
 /**
@@ -196,7 +196,7 @@ public final class Pem {
     public static void write(Path file, String text) {
         try {
             var folder = Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+            HostFiles.restrictToOwner(folder);
             AtomicFile.writePrivately(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -13,7 +13,8 @@ class ArchitectureTest implements LayeringRules {
             List.of("http", "flags", "quorum", "labcontrol", "labclock", "yaml"),
             List.of("base"),
             List.of("tls"),
-            List.of("text"));
+            List.of("text"),
+            List.of("host"));
 
     @Override
     public PackageLayers layers() {

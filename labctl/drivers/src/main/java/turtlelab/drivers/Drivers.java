@@ -46,9 +46,10 @@ public final class Drivers {
      */
     public static Optional<String> unmetRequirement(String name, Map<String, String> environment) {
         return switch (name) {
-            case LocalDriver.NAME -> Optional.empty();
+            case LocalDriver.NAME -> LocalDriver.unmetRequirement();
             case NetnsDriver.NAME -> NetnsPreflight.unmetRequirement(environment);
-            case DockerDriver.NAME -> DockerDriver.unmetRequirement(environment);
+            case DockerDriver.NAME ->
+                LocalDriver.unmetRequirement().or(() -> DockerDriver.unmetRequirement(environment));
             case VagrantDriver.NAME -> HostTools.findMissing(environment, "vagrant", "ssh");
             case CloudDriver.NAME -> CloudDriver.unmetRequirement(environment);
             default -> throw unknown(name);

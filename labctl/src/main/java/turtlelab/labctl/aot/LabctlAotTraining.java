@@ -131,7 +131,7 @@ public final class LabctlAotTraining {
 
     /** labctl asks only a node that has a process, so one stands in. The stub's member list makes it unhealthy. */
     private void trainStatus(LiveLab lab) throws IOException, InterruptedException {
-        var log = lab.driver().location(lab.spec().nodes().getFirst()).log();
+        var log = lab.driver().location(lab.spec().nodes().getFirst()).log().onHost();
         var process = new DetachedProcess(Files.createDirectories(log.resolveSibling("")), log);
         process.launch(List.of(), ShellCommand.of("sleep", String.valueOf(TIMEOUT.toSeconds())));
         try {

@@ -15,18 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostSystem;
 import turtlelab.common.tls.CertificateInfo;
 import turtlelab.common.tls.Pem;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.ShellCommand;
 
 /** A node's two certificates, and their copies in the folder {@code tls} beside its settings. */
 public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     private static final int CLIENT_PORT = 2379;
+
+    /** How far from its own address a peer certificate names those of other nodes. */
+    private static final int NEIGHBOURS = 10;
 
     /**
      * Restricts the folder before a key is written. On a machine the daemon has its own account.
@@ -45,7 +51,10 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     }
 
     private CertSubject peer() {
-        return new CertSubject(node.name() + "-peer", CertSubject.PEER_CN, hosts(relayAddress().stream()));
+        return new CertSubject(
+                node.name() + "-peer",
+                CertSubject.PEER_CN,
+                hosts(Stream.concat(relayAddress().stream(), aliasAddresses())));
     }
 
     private List<String> hosts(Stream<String> more) {
@@ -80,6 +89,20 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         } catch (IOException _) { // its network does not exist yet
             return Optional.empty();
         }
+    }
+
+    /**
+     * The other source addresses of peers on loopback aliases. A connection to an alias comes from that alias, so
+     * without a relay each node sees its own address. The list includes the addresses of nodes that are added later.
+     */
+    private Stream<String> aliasAddresses() {
+        if (!address().startsWith("127.") || HostSystem.current() != HostSystem.MAC) {
+            return Stream.empty();
+        }
+        int dot = node.local().lastIndexOf('.') + 1;
+        int own = Integer.parseInt(node.local().substring(dot));
+        return IntStream.rangeClosed(Math.max(1, own - NEIGHBOURS), Math.min(254, own + NEIGHBOURS))
+                .mapToObj(it -> node.local().substring(0, dot) + it);
     }
 
     /** Installs the TLS files on a created node, and returns the settings that refer to them. */
@@ -134,12 +157,12 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
 
     /** Converts the CRL of a node on this machine. */
     public void writeDerCrl() {
-        var pem = pathOnNode(ca.revocations());
+        var pem = pathOnNode(ca.revocations()).onHost();
         if (Files.notExists(pem)) {
             return;
         }
         try {
-            var next = Files.write(Files.createTempFile(folder(), "crl", ".part"), Pem.crlAsDer(pem));
+            var next = Files.write(Files.createTempFile(folder().onHost(), "crl", ".part"), Pem.crlAsDer(pem));
             Files.move(next, Path.of(derCrl(pem.toString())), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -155,14 +178,15 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
 
     private List<X509Certificate> readFromNode(CertSubject subject) {
         var file = pathOnNode(ca.certificate(subject));
-        return Pem.certificates(file, driver.shell(node).expect(ShellCommand.of("cat", file.toString())));
+        return Pem.certificates(
+                Path.of(file.toString()), driver.shell(node).expect(ShellCommand.of("cat", file.toString())));
     }
 
-    private Path pathOnNode(Path file) {
-        return folder().resolve(ca.folder().relativize(file));
+    private NodePath pathOnNode(Path file) {
+        return folder().resolve(ca.folder().relativize(file).toString());
     }
 
-    private Path folder() {
+    private NodePath folder() {
         return driver.location(node).conf().resolveSibling("tls");
     }
 }

@@ -97,7 +97,7 @@ final class CtlCommand {
             LabProvider.of(lab.get()).requireOwnEndpoints();
         }
         lab.map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
-                .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
+                .or(() -> session.seat().map(it -> it.serviceAddress(Ports.STANDARD.client())))
                 .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
         return env;
     }

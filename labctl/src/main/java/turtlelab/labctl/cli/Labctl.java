@@ -15,6 +15,7 @@ import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.discovery.dns.NameServerOverride;
+import turtlelab.common.host.CmdArguments;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.exec.LabException;
@@ -75,7 +76,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
     public static void main(String... given) {
-        var args = takeDebugFlag(given);
+        var args = takeDebugFlag(readArguments(given));
         UserLocale.findUndecoded(args).ifPresent(it -> {
             System.err.println((isEtcdctl() ? "Error: " : "labctl: ") + it);
             System.exit(ExitCodes.USAGE);
@@ -90,9 +91,19 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(args));
     }
 
+    private static List<String> readArguments(String... given) {
+        try {
+            return CmdArguments.resolve(List.of(given), System.getenv());
+        } catch (IllegalArgumentException e) {
+            System.err.println("labctl: " + e.getMessage());
+            System.exit(ExitCodes.USAGE);
+            throw e;
+        }
+    }
+
     /** Turns the trace on if it is asked for, and returns the other arguments. etcdctl has a --debug of its own. */
-    private static String[] takeDebugFlag(String... given) {
-        var args = new ArrayList<>(List.of(given));
+    private static String[] takeDebugFlag(List<String> given) {
+        var args = new ArrayList<>(given);
         int at = args.indexOf(DebugOutput.FLAG);
         boolean isOwn = at >= 0
                 && !isEtcdctl()

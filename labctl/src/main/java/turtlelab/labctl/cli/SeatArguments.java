@@ -3,6 +3,7 @@ package turtlelab.labctl.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.OptionSpec;
@@ -79,8 +80,10 @@ record SeatArguments(CliSession session, List<String> args) {
 
     /** Services that listen on 127.0.0.1 by default move to the seat's own address. */
     static IDefaultValueProvider defaults(Seat seat) {
+        var service = Pattern.compile(Pattern.quote(CliSession.LOCALHOST) + ":([0-9]+)");
         return option -> Optional.ofNullable(option.defaultValue())
-                .map(it -> it.replace(CliSession.LOCALHOST + ":", seat.host() + ":"))
+                .map(it ->
+                        service.matcher(it).replaceAll(found -> seat.serviceAddress(Integer.parseInt(found.group(1)))))
                 .orElse(null);
     }
 }

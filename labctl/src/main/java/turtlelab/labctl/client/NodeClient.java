@@ -19,6 +19,7 @@ import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.common.host.UserShell;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.TlsErrors;
 
@@ -229,7 +230,8 @@ public final class NodeClient {
     public String explain(Exception failure) {
         return switch (failure) {
             case GatewayException e
-            when Login.isTokenError(e.getMessage()) -> "authentication is on: export ETCDCTL_USER=root:PASSWORD";
+            when Login.isTokenError(e.getMessage()) ->
+                "authentication is on: " + UserShell.current().export("ETCDCTL_USER", "root:PASSWORD");
             case GatewayException e -> "%s answered %d: %s".formatted(url(), e.status(), e.getMessage());
             case GatewayCluster.UnreachableException e
             when e.getCause() instanceof IOException cause -> describe(cause);

@@ -152,7 +152,7 @@ public final class DnsCluster {
     }
 
     private List<Record> records(NodeSpec node) {
-        return new NodeRecords(domain.name(), lab.spec().ports(), domain.ttlSeconds())
+        return new NodeRecords(domain.name(), lab.spec().portsOf(node), domain.ttlSeconds())
                 .of(node.name(), lab.driver().location(node).address());
     }
 
@@ -163,7 +163,9 @@ public final class DnsCluster {
                 "ETCD_INITIAL_ADVERTISE_PEER_URLS",
                 "http://%s.%s:%d"
                         .formatted(
-                                node.name(), domain.name(), lab.spec().ports().peer()));
+                                node.name(),
+                                domain.name(),
+                                lab.spec().portsOf(node).peer()));
         if (lab.spec().engine() == Engine.TURTLED) {
             settings.putAll(turtledSettings(expected));
         }

@@ -49,7 +49,7 @@ public record DnsRegistration(String domain, String server) {
     /** Labs of earlier releases store it only in their nodes' settings. */
     private static Optional<DnsRegistration> ofSettings(LiveLab lab) {
         var first = lab.spec().nodes().getFirst();
-        var conf = lab.driver().location(first).conf();
+        var conf = lab.driver().location(first).conf().onHost();
         if (!lab.hasLocalFiles(first) || !Files.exists(conf)) {
             return Optional.empty();
         }
@@ -87,7 +87,7 @@ public record DnsRegistration(String domain, String server) {
     }
 
     private List<Record> records(LiveLab lab, NodeSpec node) {
-        return new NodeRecords(domain, lab.spec().ports(), ANY_TTL)
+        return new NodeRecords(domain, lab.spec().portsOf(node), ANY_TTL)
                 .of(node.name(), lab.driver().location(node).address())
                 .reversed();
     }

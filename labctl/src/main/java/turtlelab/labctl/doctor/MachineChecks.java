@@ -1,12 +1,12 @@
 package turtlelab.labctl.doctor;
 
-import java.nio.file.Path;
 import java.util.List;
+import turtlelab.common.host.ProcFields;
+import turtlelab.common.host.ProcFs;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
-import turtlelab.labctl.lab.preflight.ProcFields;
 import turtlelab.labctl.lab.preflight.ResourceCheck;
 
 /** Doctor checks of the host's Java version, disk, memory and file descriptors. */
@@ -38,7 +38,7 @@ record MachineChecks(LiveLab lab) {
     }
 
     private static Diagnostic files() {
-        var limit = ProcFields.number(Path.of("/proc/self/limits"), "Max open files");
+        var limit = ProcFields.number(ProcFs.ofSelf("limits"), "Max open files");
         if (limit.isEmpty()) {
             return Diagnostic.ok("open files: no limit known");
         }

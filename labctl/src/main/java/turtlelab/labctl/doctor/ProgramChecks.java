@@ -32,7 +32,8 @@ record ProgramChecks(LiveLab lab) {
         return lab.programs()
                 .onPath("etcd")
                 .map(path -> Diagnostic.ok("etcd for comparison: " + path))
-                .orElseGet(() -> Diagnostic.note("no etcd to compare with (--engine etcd)", "apt install etcd-server"));
+                .orElseGet(
+                        () -> Diagnostic.note("no etcd to compare with (--engine etcd)", "labctl tools install etcd"));
     }
 
     private Diagnostic etcdctl() {
@@ -40,6 +41,6 @@ record ProgramChecks(LiveLab lab) {
                 .onPath("etcdctl")
                 .map(path -> Diagnostic.ok("etcdctl: " + path))
                 .orElseGet(() -> Diagnostic.note(
-                        "upstream etcdctl is not installed", "use labctl ctl, or apt install etcd-client"));
+                        "upstream etcdctl is not installed", "use labctl ctl, or labctl tools install etcd"));
     }
 }

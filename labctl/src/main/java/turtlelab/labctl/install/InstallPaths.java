@@ -3,6 +3,7 @@ package turtlelab.labctl.install;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.exec.LabException;
 
 /** The directories where shells look for programs and for completions. */
@@ -10,6 +11,9 @@ public record InstallPaths(Path programs, Path bash, Path zsh, Path fish) {
 
     /** System-wide paths for root, otherwise those of the user with this environment. */
     public static InstallPaths of(String user, Map<String, String> environment) {
+        if (HostSystem.isWindows()) {
+            throw LabException.invalid("on Windows, add the folder labctl\\bin to the variable Path instead");
+        }
         return user.equals("root") ? ofMachine(Path.of("/")) : ofUser(environment);
     }
 

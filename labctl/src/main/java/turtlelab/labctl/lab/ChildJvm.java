@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.debug.DebugOutput;
 
@@ -72,6 +73,7 @@ public final class ChildJvm {
                 .filter(CACHE_FLAGS.asMatchPredicate())
                 .forEach(argv::add);
         argv.addAll(JVM_FLAGS);
+        argv.addAll(HostSystem.jvmFlags());
         argv.add(main);
         return argv;
     }

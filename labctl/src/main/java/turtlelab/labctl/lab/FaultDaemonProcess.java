@@ -157,12 +157,11 @@ public final class FaultDaemonProcess {
     public synchronized void ensureRunning() {
         try {
             Files.createDirectories(path());
+            LabClock.create(clockFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (!Files.exists(clockFile())) {
-            var _ = clock();
-        } else if (pace() != ClockSpeed.FULL && !isRunning()) {
+        if (pace() != ClockSpeed.FULL && !isRunning()) {
             clock().set(ClockSpeed.FULL, Duration.ZERO);
         }
         daemon().launch(List.of(), ChildJvm.command(MAIN, List.of()));

@@ -38,7 +38,12 @@ final class LabRecord {
     }
 
     private static NodeSpec node(LightJson json) {
-        return new NodeSpec(require(json, "name"), require(json, "local"), require(json, "vm"));
+        var port = json.at("sharedPort");
+        return new NodeSpec(
+                require(json, "name"),
+                require(json, "local"),
+                require(json, "vm"),
+                port.isPresent() ? Integer.parseInt(port.text()) : 0);
     }
 
     private static BoxSource box(LightJson lab) {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
@@ -88,6 +89,13 @@ public record LabSpec(
                         LabException.invalid("this lab has no node '%s'; its nodes are %s".formatted(name, names())));
     }
 
+    /** The ports of one node. They differ from the lab's only if the node shares 127.0.0.1 with the others. */
+    public Ports portsOf(NodeSpec node) {
+        return node.sharesAddress() && driver.equals(LocalDriver.NAME)
+                ? new Ports(node.sharedPort(), node.sharedPort() + 1)
+                : ports;
+    }
+
     /** The node names, separated by commas. */
     public String names() {
         return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
@@ -148,7 +156,7 @@ public record LabSpec(
     /** The same lab with its machines on another network, such as {@code 192.168.56}. */
     public LabSpec onNetwork(String prefix) {
         return withNodes(nodes.stream()
-                .map(it -> new NodeSpec(it.name(), it.local(), moved(prefix, it.vm())))
+                .map(it -> new NodeSpec(it.name(), it.local(), moved(prefix, it.vm()), it.sharedPort()))
                 .toList());
     }
 

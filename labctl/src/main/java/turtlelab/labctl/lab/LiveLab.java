@@ -1,6 +1,5 @@
 package turtlelab.labctl.lab;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.LogOffset;
+import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
@@ -228,7 +228,7 @@ public final class LiveLab {
 
     /** Whether the node's files are in the lab's folder, and not on a machine of its own. */
     public boolean hasLocalFiles(NodeSpec node) {
-        return driver.location(node).conf().startsWith(folder.path());
+        return driver.location(node).conf().isBelow(folder.path());
     }
 
     /** Whether nothing is left to do before the node can be started. */
@@ -282,12 +282,13 @@ public final class LiveLab {
     /** Starts the node's daemon on its existing data, unless it is running. */
     public void launch(NodeSpec node) {
         if (hasLocalFiles(node)) {
-            var refusal = spec.engine().dataDirError(driver.location(node).data());
+            var refusal =
+                    spec.engine().dataDirError(driver.location(node).data().onHost());
             if (refusal.isPresent()) {
                 throw LabException.refused(refusal.get());
             }
-            LabRelocation.updatePaths(driver.location(node).conf(), folder.path());
-            launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
+            LabRelocation.updatePaths(driver.location(node).conf().onHost(), folder.path());
+            launches.put(node, LogOffset.atEndOf(driver.location(node).log().onHost()));
         }
         var daemon = driver.hasInstalledDaemon() ? ProgramLocator.installed(spec) : daemon(node);
         driver.launch(node, JitSetting.apply(daemon, folder, driver.hasInstalledDaemon(), System.getenv()));
@@ -299,7 +300,7 @@ public final class LiveLab {
         var command = engine().prepareLaunch(node, conf);
         var environment = new HashMap<>(command.environment());
         environment.putAll(
-                faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), spec.ports()));
+                faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), spec.portsOf(node)));
         return command.with(environment);
     }
 
@@ -340,8 +341,8 @@ public final class LiveLab {
         }
         var location = driver.location(node);
         var files = Stream.of(location.data(), location.conf(), location.stamp());
-        var args =
-                Stream.concat(Stream.of("rm", "-rf"), files.map(Path::toString)).toList();
+        var args = Stream.concat(Stream.of("rm", "-rf"), files.map(NodePath::toString))
+                .toList();
         driver.shell(node).expect(ShellCommand.of(args));
     }
 
@@ -352,7 +353,7 @@ public final class LiveLab {
 
     /** The URL at which clients on this machine reach the node. */
     public String endpoint(NodeSpec node) {
-        return spec.url(driver.endpoint(node, spec.ports().client()));
+        return spec.url(driver.endpoint(node, spec.portsOf(node).client()));
     }
 
     /** Translates a member's advertised URL to the one reachable from this host. */

@@ -37,10 +37,11 @@ public record NodeConf(Map<String, String> settings) {
         var settings = new LinkedHashMap<String, String>();
         settings.put("ETCD_DATA_DIR", place.data().toString());
         settings.put(
-                "ETCD_LISTEN_PEER_URLS", listenUrls(lab, peerHosts, lab.ports().peer()));
+                "ETCD_LISTEN_PEER_URLS",
+                listenUrls(lab, peerHosts, lab.portsOf(node).peer()));
         settings.put(
                 "ETCD_LISTEN_CLIENT_URLS",
-                listenUrls(lab, clientHosts, lab.ports().client()));
+                listenUrls(lab, clientHosts, lab.portsOf(node).client()));
         settings.put("ETCD_NAME", node.name());
         settings.put("ETCD_INITIAL_ADVERTISE_PEER_URLS", urls.peer());
         settings.put("ETCD_ADVERTISE_CLIENT_URLS", urls.client());
@@ -115,7 +116,7 @@ public record NodeConf(Map<String, String> settings) {
     /** The file's text. */
     public String render() {
         return settings.entrySet().stream()
-                .map(it -> "%s=\"%s\"%n".formatted(it.getKey(), escaped(it.getValue())))
+                .map(it -> "%s=\"%s\"\n".formatted(it.getKey(), escaped(it.getValue())))
                 .collect(Collectors.joining());
     }
 

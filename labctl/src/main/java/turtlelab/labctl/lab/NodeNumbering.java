@@ -36,7 +36,9 @@ public final class NodeNumbering {
 
     /** A node of this name on the addresses after those of the last one. */
     public static NodeSpec named(String name, List<NodeSpec> nodes) {
-        return new NodeSpec(name, nextAddress(nodes, NodeSpec::local), nextAddress(nodes, NodeSpec::vm));
+        var node = new NodeSpec(name, nextAddress(nodes, NodeSpec::local), nextAddress(nodes, NodeSpec::vm));
+        boolean sharesAddress = !nodes.isEmpty() && nodes.getLast().sharesAddress();
+        return sharesAddress ? node.withSharedPort(nodes.getLast().sharedPort() + SharedLoopback.PORTS_PER_NODE) : node;
     }
 
     /** The name after that of the last one. */

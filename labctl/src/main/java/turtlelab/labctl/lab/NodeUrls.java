@@ -11,8 +11,8 @@ public record NodeUrls(String client, String peer) {
     public static NodeUrls of(LabSpec lab, Driver driver, NodeSpec node) {
         var address = driver.location(node).address();
         return new NodeUrls(
-                lab.url(address + ":" + lab.ports().client()),
-                lab.url(address + ":" + lab.ports().peer()));
+                lab.url(address + ":" + lab.portsOf(node).client()),
+                lab.url(address + ":" + lab.portsOf(node).peer()));
     }
 
     /**
@@ -21,7 +21,8 @@ public record NodeUrls(String client, String peer) {
      */
     static String route(LabSpec lab, Driver driver, String advertised) {
         for (var node : lab.nodes()) {
-            for (int port : List.of(lab.ports().client(), lab.ports().peer())) {
+            for (int port :
+                    List.of(lab.portsOf(node).client(), lab.portsOf(node).peer())) {
                 if (advertised.equals(lab.url(driver.location(node).address() + ":" + port))) {
                     return lab.url(driver.endpoint(node, port));
                 }

@@ -11,10 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.host.HostSystem;
+import turtlelab.common.host.ProgramSearch;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolCache;
 import turtlelab.labctl.tools.ToolVersion;
@@ -54,8 +57,7 @@ public final class ProgramLocator {
      * user's cache.
      */
     public static ProgramLocator ofThisMachine(Map<String, String> environment) {
-        var folders = environment.getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
-        var path = Stream.of(folders.split(File.pathSeparator, -1)).map(Path::of);
+        var path = ProgramSearch.of(environment).folders().stream();
         var beside = installation().map(it -> it.resolveSibling("turtled/bin")).stream();
         return new ProgramLocator(home(), Stream.concat(path, beside).toList(), Optional.of(ToolCache.of(environment)));
     }
@@ -218,11 +220,12 @@ public final class ProgramLocator {
     /** The program of turtled, if it is on this machine. */
     public Optional<Path> findTurtled() {
         return home.map(folder -> folder.resolve(TURTLED))
-                .filter(Files::isExecutable)
+                .filter(it -> Files.isExecutable(it) && !HostSystem.isWindows())
                 .or(() -> onPath("turtled"));
     }
 
     private Path turtled() {
+        LocalDriver.requireSupported();
         return findTurtled()
                 .orElseThrow(() -> LabException.invalid("no turtled on the PATH:"
                         + " install the package turtled, or run labctl from the project's folder"));
@@ -231,7 +234,7 @@ public final class ProgramLocator {
     private Path etcd() {
         return onPath("etcd")
                 .orElseThrow(() -> LabException.invalid("engine etcd, but no etcd on the PATH:"
-                        + " --engine etcd@3.5 downloads one; or apt install etcd-server, or --engine turtled"));
+                        + " --engine etcd@3.5 downloads one; or use --engine turtled"));
     }
 
     /** The project's folder, if these are its programs. */
@@ -250,9 +253,7 @@ public final class ProgramLocator {
      */
     public Stream<Path> allOnPath(String program) {
         var cached = cache.stream().flatMap(it -> it.list().stream().map(it::folder));
-        return Stream.concat(path.stream(), cached)
-                .map(folder -> folder.resolve(program))
-                .filter(Files::isExecutable);
+        return ProgramSearch.in(Stream.concat(path.stream(), cached).toList()).findAll(program);
     }
 
     /** Whether this is our etcdctl or etcdutl, which the package may link into /usr/bin. */

@@ -2,13 +2,15 @@ package turtlelab.labctl.lab;
 
 import java.util.Optional;
 import java.util.Set;
+import turtlelab.drivers.api.HostPorts;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.cloud.CloudDriver;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
 
 /**
  * A numbered slot that lets several labs share one machine. Each seat has its own 256 addresses, so
- * ports do not conflict.
+ * ports do not conflict. On a host that lacks them, it has a block of {@link SharedLoopback} ports.
  */
 public record Seat(int number) {
     /** The environment variable that selects the seat. */
@@ -29,7 +31,15 @@ public record Seat(int number) {
 
     /** Where its name server, discovery service and demonstrations listen. */
     public String host() {
-        return loopback() + ".1";
+        var own = loopback() + ".1";
+        return HostPorts.canListen(own, 0) ? own : NodeSpec.SHARED_ADDRESS;
+    }
+
+    /** {@code HOST:PORT} of the seat's service with this usual port. */
+    public String serviceAddress(int port) {
+        var host = host();
+        boolean isShared = host.equals(NodeSpec.SHARED_ADDRESS);
+        return host + ":" + (isShared ? SharedLoopback.servicePort(SharedLoopback.seatBlock(number), port) : port);
     }
 
     private String loopback() {

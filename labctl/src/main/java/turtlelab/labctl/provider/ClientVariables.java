@@ -1,18 +1,17 @@
 package turtlelab.labctl.provider;
 
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
+import turtlelab.common.host.ProgramSearch;
+import turtlelab.common.host.UserShell;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -67,7 +66,7 @@ public final class ClientVariables {
     }
 
     public static String export(String name, String value) {
-        return "export " + name + "=" + ShellCommand.of(value).commandLine();
+        return UserShell.current().export(name, value);
     }
 
     /** The certificates and login that the variables name. */
@@ -77,11 +76,8 @@ public final class ClientVariables {
 
     /** The PATH on which this program comes first; empty if it does already. */
     public static Optional<String> pathWith(Path program, Map<String, String> environment) {
-        var path = environment.getOrDefault("PATH", "/usr/bin:/bin");
-        var first = Stream.of(path.split(File.pathSeparator, -1))
-                .map(it -> Path.of(it).resolve(program.getFileName()))
-                .filter(Files::isExecutable)
-                .findFirst();
+        var path = ProgramSearch.readPath(environment);
+        var first = ProgramSearch.of(environment).find(String.valueOf(program.getFileName()));
         return first.equals(Optional.of(program))
                 ? Optional.empty()
                 : Optional.of(program.toAbsolutePath().getParent() + File.pathSeparator + path);

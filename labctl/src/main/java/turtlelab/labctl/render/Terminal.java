@@ -1,16 +1,8 @@
 package turtlelab.labctl.render;
 
-import java.io.Console;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import turtlelab.common.base.StdStreams;
-import turtlelab.drivers.exec.CommandFailedException;
-import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.common.host.HostTerminal;
 
 /**
  * The capabilities of the user's terminal.
@@ -32,18 +24,18 @@ public record Terminal(boolean live, boolean colours, int width) {
 
     /** The terminal behind these streams, if there is one. */
     public static Terminal of(StdStreams streams, Map<String, String> environment) {
-        if (!streams.areInheritable() || "dumb".equals(environment.get("TERM"))) {
+        if (!streams.areInheritable() || !HostTerminal.understandsAnsi(environment)) {
             return none();
         }
-        boolean out = isTerminal(1);
-        boolean err = isTerminal(2);
+        boolean out = HostTerminal.isTerminal(HostTerminal.STDOUT);
+        boolean err = HostTerminal.isTerminal(HostTerminal.STDERR);
         boolean colours = out && environment.getOrDefault("NO_COLOR", "").isEmpty();
         return new Terminal(err, colours, out || err ? columns(environment) : UNLIMITED_WIDTH);
     }
 
     /** Whether results go to a terminal, and not into a file or a pipe. */
     public static boolean isOutput(StdStreams streams) {
-        return streams.areInheritable() && isTerminal(1);
+        return streams.areInheritable() && HostTerminal.isTerminal(HostTerminal.STDOUT);
     }
 
     /** The progress display that suits this terminal. */
@@ -51,32 +43,9 @@ public record Terminal(boolean live, boolean colours, int width) {
         return live ? new LiveProgress(streams.err(), width) : new PlainProgress(streams.err());
     }
 
-    private static boolean isTerminal(int descriptor) {
-        try {
-            var target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
-                    .toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
-        } catch (IOException _) { // no /proc: Java only knows of stdin and stdout together
-            return Optional.ofNullable(System.console())
-                    .filter(Console::isTerminal)
-                    .isPresent();
-        }
-    }
-
     private static int columns(Map<String, String> environment) {
         var configured = environment.get("COLUMNS");
-        var text = configured == null ? size() : configured;
+        var text = configured == null ? HostTerminal.queryColumns() : configured;
         return text.matches("[0-9]{1,4}") ? Math.max(MIN_WIDTH, Integer.parseInt(text)) : DEFAULT_WIDTH;
-    }
-
-    /** The terminal's width according to stty. */
-    private static String size() {
-        var shell = new LocalShell(Duration.ofSeconds(2));
-        try {
-            var output = shell.run(ShellCommand.of("/bin/sh", "-c", "stty size </dev/tty"));
-            return output.out().strip().replaceAll("^[0-9]+ ", "");
-        } catch (CommandFailedException _) {
-            return "";
-        }
     }
 }

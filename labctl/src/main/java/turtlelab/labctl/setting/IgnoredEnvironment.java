@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.common.host.UserShell;
 
 /**
  * The warnings about etcd variables in labctl's own environment. Nodes inherit none of them, since
@@ -28,7 +28,7 @@ public final class IgnoredEnvironment {
         }
 
         String option() {
-            return ShellCommand.of("--set", flag.name() + "=" + value).commandLine();
+            return "--set " + UserShell.current().quote(flag.name() + "=" + value);
         }
     }
 

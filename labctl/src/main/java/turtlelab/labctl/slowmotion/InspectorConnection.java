@@ -19,7 +19,7 @@ interface InspectorConnection extends Closeable {
         var data = lab.driver().location(node).data();
         return lab.driver() instanceof MachineDriver machines
                 ? new SshInspectorConnection(machines.shell(node), data)
-                : new Local(new LabSocket(data).connect());
+                : new Local(new LabSocket(data.onHost()).connect());
     }
 
     /** Whether the node has a Raft inspector that is reachable from here. */

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.common.labcontrol.ControlConnection;
 import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.SshShell;
 
@@ -32,7 +32,7 @@ final class SshInspectorConnection implements InspectorConnection {
     private final Process ssh;
     private Future<String> response = CompletableFuture.completedFuture("no request was sent");
 
-    SshInspectorConnection(SshShell machine, Path data) throws IOException {
+    SshInspectorConnection(SshShell machine, NodePath data) throws IOException {
         var command = ShellCommand.of("/bin/sh", "-c", FORWARD, data.toString());
         try {
             ssh = machine.open(command.with(Map.of("TURTLED_JIT", "c1", "TURTLED_HEAP", "32m")));

@@ -67,6 +67,6 @@ class DoctorIT {
         assertThat(findings)
                 .filteredOn(Diagnostic::isProblem)
                 .singleElement()
-                .satisfies(it -> assertThat(it.fix()).contains("apt install etcd-server"));
+                .satisfies(it -> assertThat(it.fix()).contains("labctl tools install etcd"));
     }
 }

@@ -16,6 +16,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.client.Login;
+import turtlelab.common.host.UserShell;
 
 /**
  * A recorder that runs workloads on a cluster from {@link #begin} to {@link #end}. Closing it
@@ -103,8 +104,8 @@ public final class HistoryRecorder implements AutoCloseable {
             var denial =
                     found.stream().map(OpReply::why).filter(Login::isDenial).findFirst();
             if (denial.isPresent()) {
-                throw new StartException(
-                        "authentication is on (%s): export ETCDCTL_USER=root:PASSWORD".formatted(denial.get()));
+                throw new StartException("authentication is on (%s): %s"
+                        .formatted(denial.get(), UserShell.current().export("ETCDCTL_USER", "root:PASSWORD")));
             }
             if (deadline.isOver()) {
                 throw new StartException("the cluster is unavailable (%s): make it healthy first"

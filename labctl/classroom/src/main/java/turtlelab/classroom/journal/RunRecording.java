@@ -8,7 +8,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import turtlelab.classroom.event.EventJson;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.TimedEvent;
 import turtlelab.classroom.state.LabViewState;
+import turtlelab.common.host.HostFiles;
 
 /**
  * A JSON-lines file of the events that a replay shows, keys and values included. Of several views
@@ -68,11 +68,11 @@ public final class RunRecording implements AutoCloseable {
     }
 
     private boolean open(Path file) throws IOException {
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        var opened = FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), ownerOnly);
+        var opened = HostFiles.openPrivately(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND));
         channel = opened;
         openFile = file;
-        if (opened.tryLock() == null) {
+        // The lock covers one byte far beyond the end, because Windows keeps readers out of a locked range.
+        if (opened.tryLock(Long.MAX_VALUE - 1, 1, false) == null) {
             close();
             return false;
         }

@@ -1,11 +1,12 @@
 package turtlelab.drivers.api;
 
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostSystem;
+import turtlelab.common.host.ProgramSearch;
+import turtlelab.drivers.exec.LabException;
 
 /** Lookup of the programs that a driver needs on this host. */
 public final class HostTools {
@@ -15,29 +16,29 @@ public final class HostTools {
     /** An error message for the first program that is not on the {@code PATH}; empty if all are. */
     public static Optional<String> findMissing(Map<String, String> environment, String... programs) {
         return Stream.of(programs)
-                .filter(program -> !isOnPath(environment, program))
+                .filter(program -> ProgramSearch.of(environment).find(program).isEmpty())
                 .findFirst()
-                .map("no `%s` on the PATH: install it"::formatted);
+                .map(HostTools::describeMissing);
+    }
+
+    private static String describeMissing(String program) {
+        boolean isFeature = program.equals("ssh") && HostSystem.isWindows();
+        return "no `%s` on the PATH: %s"
+                .formatted(program, isFeature ? "add OpenSSH Client under Settings, Optional features" : "install it");
+    }
+
+    /** The program's file on the {@code PATH}; throws a {@link LabException} that names it if there is none. */
+    public static String require(Map<String, String> environment, String program) {
+        return ProgramSearch.of(environment)
+                .find(program)
+                .map(Path::toString)
+                .orElseThrow(() -> LabException.unavailable(describeMissing(program)));
     }
 
     /**
      * The program's file on the {@code PATH}, or else its bare name, for a later error to report.
      */
     public static String find(Map<String, String> environment, String program) {
-        return folders(environment)
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(Path::toString)
-                .orElse(program);
-    }
-
-    private static Stream<String> folders(Map<String, String> environment) {
-        var path = environment.getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-        return Stream.of(path.split(File.pathSeparator, -1));
-    }
-
-    private static boolean isOnPath(Map<String, String> environment, String program) {
-        return folders(environment).anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        return ProgramSearch.of(environment).find(program).map(Path::toString).orElse(program);
     }
 }

@@ -1,7 +1,7 @@
 package turtlelab.drivers.api;
 
-import java.nio.file.Path;
 import java.util.List;
+import turtlelab.drivers.exec.NodePath;
 
 /**
  * A node's address, the additional host names it listens on for clients, and its paths on its own
@@ -12,7 +12,8 @@ import java.util.List;
  * @param log stdout and stderr of the daemon
  * @param stamp exists when the node is provisioned
  */
-public record NodeLocation(String address, List<String> alsoListensOn, Path conf, Path data, Path log, Path stamp) {
+public record NodeLocation(
+        String address, List<String> alsoListensOn, NodePath conf, NodePath data, NodePath log, NodePath stamp) {
 
     public NodeLocation {
         alsoListensOn = List.copyOf(alsoListensOn);

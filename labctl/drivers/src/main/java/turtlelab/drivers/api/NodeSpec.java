@@ -1,16 +1,24 @@
 package turtlelab.drivers.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.regex.Pattern;
 
 /**
  * A node declared in {@code lab.yaml}: its name, its loopback address as a local process ({@code
  * local}) and its address as a separate machine ({@code vm}).
+ *
+ * @param sharedPort 0, unless the host lacks the address {@code local}. The node then listens on 127.0.0.1: for clients
+ *     on this port, and for peers on the next
  */
 public record NodeSpec(
         @JsonProperty(required = true) String name,
         @JsonProperty(required = true) String local,
-        @JsonProperty(required = true) String vm) {
+        @JsonProperty(required = true) String vm,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int sharedPort) {
+
+    /** The one loopback address that every host has. */
+    public static final String SHARED_ADDRESS = "127.0.0.1";
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
     private static final Pattern BYTE = Pattern.compile("[0-9]{1,3}");
@@ -26,6 +34,28 @@ public record NodeSpec(
             throw new IllegalArgumentException(
                     "node %s: local address %s is not a loopback address (127.x.y.z)".formatted(name, local));
         }
+    }
+
+    /** A node with a loopback address of its own. */
+    public NodeSpec(String name, String local, String vm) {
+        this(name, local, vm, 0);
+    }
+
+    public NodeSpec withName(String other) {
+        return new NodeSpec(other, local, vm, sharedPort);
+    }
+
+    public NodeSpec withSharedPort(int port) {
+        return new NodeSpec(name, local, vm, port);
+    }
+
+    public boolean sharesAddress() {
+        return sharedPort != 0;
+    }
+
+    /** The address that the node binds as a local process. */
+    public String boundAddress() {
+        return sharesAddress() ? SHARED_ADDRESS : local;
     }
 
     private static void checkAddress(String name, String address) {

@@ -1,6 +1,5 @@
 package turtlelab.drivers.docker;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import turtlelab.common.host.ProgramSearch;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
@@ -45,12 +44,7 @@ record ContainerCli(String program) {
     }
 
     private static Optional<ContainerCli> find(String name, Map<String, String> environment) {
-        var path = environment.getOrDefault("PATH", "/usr/bin:/bin");
-        return Stream.of(path.split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(file -> new ContainerCli(file.toString()));
+        return ProgramSearch.of(environment).find(name).map(file -> new ContainerCli(file.toString()));
     }
 
     /** Returns an error message with the fix if neither program is installed. */

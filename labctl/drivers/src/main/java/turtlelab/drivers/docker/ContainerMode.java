@@ -3,6 +3,7 @@ package turtlelab.drivers.docker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import turtlelab.common.host.HostSystem;
 
 /**
  * The way containers are hosted, which determines how they are reached and who owns their files.
@@ -29,7 +30,7 @@ enum ContainerMode {
         if (docker.contains("name=rootless")) {
             return ROOTLESS_DOCKER;
         }
-        if (!"Linux".equals(System.getProperty("os.name"))) {
+        if (HostSystem.current() != HostSystem.LINUX) {
             return APART;
         }
         if (!docker.contains("Docker Desktop")) {

@@ -1,12 +1,12 @@
 package turtlelab.drivers.docker;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
@@ -45,7 +45,7 @@ record ContainerShell(ContainerCli cli, String container) implements Shell {
     }
 
     @Override
-    public void write(Path file, String text) {
+    public void write(NodePath file, String text) {
         HOST.write(file, text);
     }
 }

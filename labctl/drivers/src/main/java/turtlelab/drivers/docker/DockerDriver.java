@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import turtlelab.common.host.ProcFs;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.HostTools;
@@ -94,7 +96,7 @@ public final class DockerDriver implements Driver {
         return process(node).map(it -> {
             // If containers run in a VM, this PID belongs to an unrelated host
             // process.
-            var args = "/proc/%d/cmdline".formatted(it.pid());
+            var args = ProcFs.ofProcess(it.pid(), "cmdline").toString();
             host.expect(ShellCommand.of("grep", "-qF", location(node).conf().toString(), args));
             return new PrefixShell(host, List.of("nsenter", "--net", "--target", String.valueOf(it.pid()), "--"));
         });
@@ -124,7 +126,8 @@ public final class DockerDriver implements Driver {
         network.create(runtime, state.toString());
         for (var node : nodes) {
             folders.create(node);
-            if (!runtime.has(node) && runtime.mode().canCreate(location(node).conf())) {
+            if (!runtime.has(node)
+                    && runtime.mode().canCreate(location(node).conf().onHost())) {
                 runtime.cli().expect(createArgs(runtime, node, network.name()));
             }
         }
@@ -133,7 +136,7 @@ public final class DockerDriver implements Driver {
     private void recordRuntime(List<NodeSpec> nodes) {
         var runtime = recorded().orElseGet(() -> runtime().withFreePorts(nodes));
         for (var node : nodes) {
-            runtime = runtime.withPeerPortOf(location(node).conf());
+            runtime = runtime.withPeerPortOf(location(node).conf().onHost());
         }
         resources.write(runtime.lines());
     }
@@ -152,7 +155,7 @@ public final class DockerDriver implements Driver {
         args.addAll(List.of("--network", network, "--ip", node.vm()));
         // Z relabels the directory; without it SELinux denies the container access.
         args.addAll(List.of("--volume", home + ":" + home + ":Z", "--user", user()));
-        args.addAll(runtime.publishFlags(node, location(node).conf()));
+        args.addAll(runtime.publishFlags(node, location(node).conf().onHost()));
         args.addAll(runtime.mode().userFlags());
         args.addAll(List.of("--stop-timeout", "10", IMAGE));
         args.addAll(List.of("/bin/sh", "-c", daemon(node)));
@@ -195,7 +198,7 @@ public final class DockerDriver implements Driver {
     /** The container has a fixed command, and reads its environment from the node's directory. */
     @Override
     public void launch(NodeSpec node, ShellCommand daemon) {
-        host.write(environment(node), daemon.environmentLines());
+        AtomicFile.write(environment(node), daemon.environmentLines());
         ensureContainer(node);
         var runtime = runtime();
         runtime.cli().expect(List.of("start", runtime.container(node)));
@@ -225,7 +228,8 @@ public final class DockerDriver implements Driver {
 
     /** The RSS in bytes if containers are processes of this host; otherwise 0. */
     private long residentBytes(long pid) {
-        var output = host.run(ShellCommand.of("grep", "VmRSS:", "/proc/%d/status".formatted(pid)));
+        var output = host.run(ShellCommand.of(
+                "grep", "VmRSS:", ProcFs.ofProcess(pid, "status").toString()));
         var kilobytes = output.out().replaceAll("[^0-9]", "");
         return kilobytes.isEmpty() ? 0 : Long.parseLong(kilobytes) * KIB;
     }

@@ -2,19 +2,17 @@ package turtlelab.drivers.exec;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
+import turtlelab.common.host.HostSystem;
 import turtlelab.common.text.AtomicFile;
 
 /** A thread-safe shell that runs commands on this host. */
 public final class LocalShell implements Shell {
-
-    private static final Path DEV_NULL = Path.of("/dev/null");
 
     private final Duration timeout;
 
@@ -25,7 +23,14 @@ public final class LocalShell implements Shell {
 
     @Override
     public ShellOutput run(ShellCommand command) {
-        var process = start(command, builder(command).redirectInput(DEV_NULL.toFile()));
+        return run(command, _ -> {});
+    }
+
+    /** The same, with last changes to the command's streams or environment. */
+    public ShellOutput run(ShellCommand command, Consumer<ProcessBuilder> setup) {
+        var builder = builder(command).redirectInput(HostSystem.emptyInput());
+        setup.accept(builder);
+        var process = start(command, builder);
         try {
             var reader = new ProcessOutputReader(command, process);
             var out = reader.readAll(process.getInputStream());
@@ -54,7 +59,7 @@ public final class LocalShell implements Shell {
 
     private static ShellOutput stream(ShellCommand command, ProcessBuilder builder, Consumer<String> line)
             throws InterruptedException {
-        var process = start(command, builder.redirectInput(DEV_NULL.toFile()));
+        var process = start(command, builder.redirectInput(HostSystem.emptyInput()));
         try {
             var reader = new ProcessOutputReader(command, process);
             var out = reader.lines(process.getInputStream(), line);
@@ -73,7 +78,7 @@ public final class LocalShell implements Shell {
         if (streams.areInheritable()) {
             return start(command, builder.inheritIO()).waitFor();
         }
-        var process = start(command, builder.redirectInput(DEV_NULL.toFile()));
+        var process = start(command, builder.redirectInput(HostSystem.emptyInput()));
         try {
             var reader = new ProcessOutputReader(command, process);
             var out = reader.copy(process.getInputStream(), streams.out());
@@ -88,8 +93,8 @@ public final class LocalShell implements Shell {
     }
 
     @Override
-    public void write(Path file, String text) {
-        AtomicFile.write(file, text);
+    public void write(NodePath file, String text) {
+        AtomicFile.write(file.onHost(), text);
     }
 
     private static ProcessBuilder builder(ShellCommand command) {

@@ -1,6 +1,5 @@
 package turtlelab.drivers.exec;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,7 +36,7 @@ public record PrefixShell(Shell shell, List<String> prefix) implements Shell {
     }
 
     @Override
-    public void write(Path file, String text) {
+    public void write(NodePath file, String text) {
         shell.write(file, text);
     }
 

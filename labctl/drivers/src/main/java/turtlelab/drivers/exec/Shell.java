@@ -1,6 +1,5 @@
 package turtlelab.drivers.exec;
 
-import java.nio.file.Path;
 import java.util.function.Consumer;
 import turtlelab.common.base.StdStreams;
 
@@ -38,7 +37,7 @@ public interface Shell {
     int attach(ShellCommand command, StdStreams streams) throws InterruptedException;
 
     /** Writes a file atomically: a reader sees the old content or the new. */
-    void write(Path file, String text);
+    void write(NodePath file, String text);
 
     /**
      * Runs the command and expects it to succeed.

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.host.UserShell;
 
 /**
  * A command to run: its program and arguments, additional environment variables, and working
@@ -16,8 +16,6 @@ public record ShellCommand(
         List<String> args,
         Map<String, String> environment,
         @Nullable Path folder) {
-
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
     public ShellCommand {
         if (args.isEmpty()) {
@@ -51,12 +49,8 @@ public record ShellCommand(
                 .entrySet().stream().map(it -> it + "\n").collect(Collectors.joining());
     }
 
-    /** The command line, quoted for a shell. */
+    /** The command line, quoted for a POSIX shell. {@link UserShell} spells one for the user. */
     public String commandLine() {
-        return args.stream().map(ShellCommand::quoted).collect(Collectors.joining(" "));
-    }
-
-    private static String quoted(String arg) {
-        return PLAIN.matcher(arg).matches() ? arg : "'" + arg.replace("'", "'\\''") + "'";
+        return UserShell.SH.join(args);
     }
 }

@@ -9,17 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.LockFile;
-import turtlelab.drivers.api.HostTools;
+import turtlelab.common.host.HostSystem;
+import turtlelab.common.host.ProcessCommands;
+import turtlelab.common.host.ProcessTable;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 
 /**
@@ -29,18 +30,12 @@ import turtlelab.drivers.exec.ShellCommand;
  */
 public final class DetachedProcess {
 
-    /** For Macs, which have Perl and no setsid(1). */
-    private static final List<String> SETSID_IN_PERL =
-            List.of("perl", "-MPOSIX", "-e", "setsid; exec @ARGV or die $!", "--");
-
-    private static final Path DEV_NULL = Path.of("/dev/null");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Path home;
     private final Path log;
-    private final ProcessTable processes = new ProcessTable(Path.of("/proc"));
-    private final Shell shell = new LocalShell(Duration.ofSeconds(10));
+    private final ProcessTable processes = ProcessTable.OF_HOST;
 
     /** Refers to the daemon of this directory, whether or not it is running. */
     public DetachedProcess(Path home, Path log) {
@@ -54,31 +49,37 @@ public final class DetachedProcess {
      * @param prefix a command that execs the daemon, such as {@code nsenter}; may be empty
      */
     public void launch(List<String> prefix, ShellCommand daemon) {
+        launch(prefix, daemon, _ -> {});
+    }
+
+    /** The same, with last changes to the daemon's input or environment. */
+    public void launch(List<String> prefix, ShellCommand daemon, Consumer<ProcessBuilder> setup) {
         try (var _ = LockFile.acquire(home.resolve("launching"))) {
             if (process().isEmpty()) {
-                start(prefix, daemon);
+                start(prefix, daemon, setup);
             }
         } catch (IOException e) {
             throw new CommandFailedException(daemon, String.valueOf(e.getMessage()));
         }
     }
 
-    private void start(List<String> prefix, ShellCommand daemon) throws IOException {
+    private void start(List<String> prefix, ShellCommand daemon, Consumer<ProcessBuilder> setup) throws IOException {
         DebugLog.traceCommand(daemon.args());
         var output = Redirect.appendTo(log.toFile());
         var builder = new ProcessBuilder(detached(prefix, daemon))
                 .directory(home.toFile())
-                .redirectInput(DEV_NULL.toFile())
+                .redirectInput(HostSystem.emptyInput())
                 .redirectOutput(output)
                 .redirectError(output);
         builder.environment().keySet().removeIf(DetachedProcess::affectsDaemon);
         builder.environment().putAll(daemon.environment());
+        setup.accept(builder);
         var record = pidFile().path();
         Files.deleteIfExists(record);
         var process = builder.start();
         var stat = processes.lookup(process.pid());
         if (stat.isPresent()) {
-            shell.write(record, PidFile.format(stat.get().identity(), home));
+            AtomicFile.write(record, PidFile.format(stat.get().identity(), home));
         }
     }
 
@@ -124,11 +125,7 @@ public final class DetachedProcess {
 
     /** The best available command prefix for detaching a program from our terminal. */
     public static List<String> detachPrefix() {
-        return Stream.of(List.of("setsid"), SETSID_IN_PERL, List.of("nohup"))
-                .filter(prefix -> HostTools.findMissing(System.getenv(), prefix.getFirst())
-                        .isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        return ProcessCommands.detachPrefix();
     }
 
     /** Whether this variable of the caller's shell would change the daemon's behaviour. */

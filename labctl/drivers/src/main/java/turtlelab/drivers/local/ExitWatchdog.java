@@ -3,12 +3,12 @@ package turtlelab.drivers.local;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
-import java.util.List;
+import turtlelab.common.host.ProcessCommands;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.ShellCommand;
 
 /**
- * A detached shell that runs a cleanup command if this JVM ends before closing it, even by SIGKILL.
+ * A detached process that runs a cleanup command if this JVM ends before closing it, even by SIGKILL.
  * It waits on a pipe that only this JVM holds.
  */
 public final class ExitWatchdog implements AutoCloseable {
@@ -19,8 +19,8 @@ public final class ExitWatchdog implements AutoCloseable {
     }
 
     public static ExitWatchdog start(ShellCommand cleanup) {
-        var args = new ArrayList<>(DetachedProcess.detachPrefix());
-        args.addAll(List.of("sh", "-c", "read -r _; exec \"$@\"", "watchdog"));
+        var args = new ArrayList<>(ProcessCommands.detachPrefix());
+        args.addAll(ProcessCommands.afterInputPrefix());
         args.addAll(cleanup.args());
         var builder = new ProcessBuilder(args).redirectOutput(Redirect.DISCARD).redirectError(Redirect.DISCARD);
         builder.environment().putAll(cleanup.environment());

@@ -8,6 +8,7 @@ import java.util.List;
 import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.NodePath;
 
 /**
  * The file layout for daemons on this host: one directory per node in the lab's state directory.
@@ -27,10 +28,10 @@ public final class HostProcesses {
         return new NodeLocation(
                 address,
                 alsoListensOn,
-                home.resolve("turtled.conf"),
-                home.resolve("data"),
-                log(node),
-                home.resolve("provisioned"));
+                NodePath.ofHost(home.resolve("turtled.conf")),
+                NodePath.ofHost(home.resolve("data")),
+                NodePath.ofHost(log(node)),
+                NodePath.ofHost(home.resolve("provisioned")));
     }
 
     /** The folder of the node's files. */

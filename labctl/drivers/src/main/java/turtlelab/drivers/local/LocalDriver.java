@@ -6,18 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 
 /**
- * A driver that runs nodes as plain processes, each on its own loopback address with the standard
- * ports. Needs no privileges and no tools.
+ * A driver that runs nodes as plain processes, each on its own loopback address or with its own
+ * ports on 127.0.0.1. Needs no privileges and no tools.
  */
 public final class LocalDriver implements Driver {
 
@@ -25,6 +27,22 @@ public final class LocalDriver implements Driver {
 
     private final HostProcesses processes;
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
+
+    /** Why no node can run on this host, with the alternatives; empty if nodes can. */
+    public static Optional<String> unmetRequirement() {
+        return HostSystem.isWindows()
+                ? Optional.of("nodes do not run on Windows itself: create virtual machines with `vagrant up`"
+                        + " and run `labctl start`, or use labctl inside WSL 2")
+                : Optional.empty();
+    }
+
+    /** Throws a {@link LabException} if no node can run on this host. */
+    public static void requireSupported() {
+        var obstacle = unmetRequirement();
+        if (obstacle.isPresent()) {
+            throw LabException.invalid(obstacle.get());
+        }
+    }
 
     /** Creates the driver for the lab with this state directory. */
     public LocalDriver(Path state) {
@@ -44,7 +62,7 @@ public final class LocalDriver implements Driver {
     /** Omits "localhost": only one node could bind it with the standard port. */
     @Override
     public NodeLocation location(NodeSpec node) {
-        return processes.location(node, node.local(), List.of());
+        return processes.location(node, node.boundAddress(), List.of());
     }
 
     @Override

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.host.ProcFs;
+import turtlelab.common.host.ProcessIdentity;
+import turtlelab.common.host.ProcessTable;
 
 /**
  * The nodes that labctl started in a state folder which has been deleted since. Their PID files are gone, so they are
@@ -19,7 +22,7 @@ public record OrphanedNodes(Path state) {
 
     /** Kills them, and returns their names. Their data is gone already. */
     public List<String> kill() throws InterruptedException {
-        var table = new ProcessTable(Path.of("/proc"));
+        var table = ProcessTable.OF_HOST;
         var names = new ArrayList<String>();
         for (var process : ProcessHandle.allProcesses().toList()) {
             var name = nodeName(process.pid());
@@ -35,13 +38,13 @@ public record OrphanedNodes(Path state) {
     }
 
     private Optional<String> nodeName(long pid) {
-        var home = ProcSockets.target(Path.of("/proc/" + pid + "/cwd"));
+        var home = ProcFs.readLink(ProcFs.ofProcess(pid, "cwd"));
         var prefix = state + "/";
         if (!home.startsWith(prefix) || !home.endsWith(DELETED)) {
             return Optional.empty();
         }
         var name = home.substring(prefix.length(), home.length() - DELETED.length());
-        var output = ProcSockets.target(Path.of("/proc/" + pid + "/fd/1"));
+        var output = ProcFs.readLink(ProcFs.ofProcess(pid, "fd/1"));
         return output.equals(prefix + name + "/" + name + ".log" + DELETED) ? Optional.of(name) : Optional.empty();
     }
 }

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.host.HostFiles;
+import turtlelab.common.host.ProcessCommands;
+import turtlelab.common.host.ProcessIdentity;
 import turtlelab.drivers.api.NodeProcess;
 
 /**
@@ -16,19 +19,12 @@ import turtlelab.drivers.api.NodeProcess;
  */
 public record PidFile(Path path) {
 
-    private static final ProcessTable PROCESSES = new ProcessTable(Path.of("/proc"));
-
     /** The number of fields in a record written by the parent. */
     private static final int FIELD_COUNT = 23;
 
-    /** A shell script that records its own process in $0, then execs "$@". */
-    private static final String RECORD_AND_EXEC =
-            "{ [ -e /proc/$$/stat ] && cat /proc/$$/stat >\"$0.own\" && mv \"$0.own\" \"$0\"; } 2>/dev/null;"
-                    + " exec \"$@\"";
-
     /** Wraps a command so that it records itself in this file before it runs. */
     public List<String> wrap(List<String> tokens) {
-        var all = new ArrayList<>(List.of("/bin/sh", "-c", RECORD_AND_EXEC, path.toString()));
+        var all = new ArrayList<>(ProcessCommands.recordPrefix(path));
         all.addAll(tokens);
         return all;
     }
@@ -38,7 +34,7 @@ public record PidFile(Path path) {
         try {
             return ProcessIdentity.parse(Files.readString(path))
                     .map(ProcessIdentity.Stat::identity)
-                    .flatMap(PROCESSES::find);
+                    .flatMap(NodeProcess::findOnHost);
         } catch (IOException _) { // none was ever started here
             return Optional.empty();
         }
@@ -55,22 +51,20 @@ public record PidFile(Path path) {
 
     /**
      * Formats the record that the parent writes, which is available immediately and needs no {@code
-     * /proc}. It ends with the directory's inode number, which differs in a copy.
+     * /proc}. It ends with the directory's identity, which differs in a copy.
      */
     static String format(ProcessIdentity process, Path folder) throws IOException {
         var unused = " 0".repeat(18);
-        return "%d (daemon) S%s %d %s%n".formatted(process.pid(), unused, process.startTicks(), inode(folder));
-    }
-
-    private static String inode(Path folder) throws IOException {
-        return String.valueOf(Files.getAttribute(folder, "unix:ino"));
+        return "%d (daemon) S%s %d %s%n"
+                .formatted(process.pid(), unused, process.startTicks(), HostFiles.identity(folder));
     }
 
     /** Whether the record was written in a different directory. */
     boolean isCopied() {
         try {
             var tokens = Files.readString(path).strip().split(" ", -1);
-            return tokens.length == FIELD_COUNT && !tokens[FIELD_COUNT - 1].equals(inode(path.resolveSibling(".")));
+            return tokens.length == FIELD_COUNT
+                    && !tokens[FIELD_COUNT - 1].equals(HostFiles.identity(path.resolveSibling(".")));
         } catch (IOException _) { // deleted concurrently
             return false;
         }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
+import turtlelab.common.host.Lsof;
+import turtlelab.common.host.ProcSockets;
+import turtlelab.common.host.ProcessTable;
 import turtlelab.drivers.api.NodeProcess;
 
 /**
@@ -37,11 +40,11 @@ public record PortListener(Optional<ProcessHandle> process, String user, boolean
 
     /** The listening process, if it has a file open below this folder. */
     public Optional<NodeProcess> processUsing(Path folder) {
-        var table = new ProcessTable(Path.of("/proc"));
+
         return process.map(ProcessHandle::pid)
                 .filter(pid -> uses(pid, folder))
-                .flatMap(table::lookup)
-                .flatMap(it -> table.find(it.identity()));
+                .flatMap(ProcessTable.OF_HOST::lookup)
+                .flatMap(it -> NodeProcess.findOnHost(it.identity()));
     }
 
     private static boolean uses(long pid, Path folder) {

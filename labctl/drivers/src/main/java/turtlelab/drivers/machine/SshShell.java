@@ -15,6 +15,7 @@ import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
@@ -60,7 +61,7 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
     }
 
     @Override
-    public void write(Path file, String text) {
+    public void write(NodePath file, String text) {
         var fresh = file + ".new";
         var encoded = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
         var script =
@@ -70,9 +71,8 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
 
     /** Runs the command with a file of this host as its standard input. */
     public void upload(Path file, ShellCommand reader) {
-        var args = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" <\"$0\"", file.toString()));
-        args.addAll(remote(reader).args());
-        var output = checkConnected(new LocalShell(UPLOAD_TIMEOUT).run(ShellCommand.of(args)));
+        var output = checkConnected(
+                new LocalShell(UPLOAD_TIMEOUT).run(remote(reader), it -> it.redirectInput(file.toFile())));
         if (!output.succeeded()) {
             throw new CommandFailedException(reader, output);
         }

@@ -7,15 +7,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.host.ProcessIdentity;
 import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.NodeState;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
-import turtlelab.drivers.local.ProcessIdentity;
 
 /**
  * The systemd unit {@code turtled} on a node's machine, which only labctl starts.
@@ -24,12 +25,12 @@ import turtlelab.drivers.local.ProcessIdentity;
  */
 public record SystemdUnit(Path state) {
     private static final String NAME = "turtled";
-    private static final Path SETTINGS = Path.of("/etc/turtled");
+    private static final NodePath SETTINGS = new NodePath("/etc/turtled");
 
     /** Read by the unit at start-up, before the administrator's settings. */
     private static final String ENVIRONMENT = "lab.env";
 
-    private static final Path STAMP = SETTINGS.resolve("provisioned");
+    private static final NodePath STAMP = SETTINGS.resolve("provisioned");
     private static final String PROBE_SCRIPT = "pid=$(systemctl show --property=MainPID --value %s)".formatted(NAME)
             + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status";
 
@@ -42,8 +43,8 @@ public record SystemdUnit(Path state) {
                 address,
                 List.of("localhost"),
                 SETTINGS.resolve("turtled.conf"),
-                Path.of("/var/lib/turtled"),
-                Path.of("/var/log/journal"),
+                new NodePath("/var/lib/turtled"),
+                new NodePath("/var/log/journal"),
                 STAMP);
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.host.ProcFs;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.exec.LabException;
 
@@ -21,7 +22,7 @@ public final class NetnsPreflight {
      * @param environment supplies the {@code PATH} to search
      */
     public static Optional<String> unmetRequirement(Map<String, String> environment) {
-        if (!Files.exists(Path.of("/proc/self/ns/net"))) {
+        if (!Files.exists(ProcFs.ofSelf("ns/net"))) {
             return Optional.of("network namespaces need Linux: use --driver local");
         }
         if (!"root".equals(System.getProperty("user.name"))) {
@@ -53,7 +54,7 @@ public final class NetnsPreflight {
      * private view of {@code /run/netns}. Detected by the {@code /sys} mounted under that name.
      */
     private static Optional<String> insideIpNetnsExec() {
-        try (var mounts = Files.lines(Path.of("/proc/self/mountinfo"))) {
+        try (var mounts = Files.lines(ProcFs.ofSelf("mountinfo"))) {
             return mounts.filter(line -> line.contains(" / /sys "))
                     .map(line -> line.replaceFirst(".* - sysfs (\\S+) .*", "$1"))
                     .filter(name -> name.matches("[\\w.-]+"))

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LocalShell;
@@ -34,9 +36,12 @@ final class SshAccess {
     /** macOS allows 103 bytes (Linux 107), of which OpenSSH needs 17 while creating the socket. */
     private static final int MAX_SOCKET_PATH = 86;
 
+    /** The OpenSSH of Windows fails if it is asked to (Win32-OpenSSH issue 405). */
+    private static final boolean CAN_SHARE_CONNECTIONS = !HostSystem.isWindows();
+
     private final Path state;
     private final VagrantFolder machines;
-    private final String ssh;
+    private final Supplier<String> ssh;
     private final Function<NodeSpec, String> vagrant;
     private final Shell shell = new LocalShell(Duration.ofSeconds(30));
 
@@ -44,10 +49,10 @@ final class SshAccess {
      * Creates the lookup.
      *
      * @param machines Vagrant's state directory
-     * @param ssh the executable
+     * @param ssh finds the executable
      * @param vagrant returns a machine's SSH configuration; takes seconds
      */
-    SshAccess(Path state, VagrantFolder machines, String ssh, Function<NodeSpec, String> vagrant) {
+    SshAccess(Path state, VagrantFolder machines, Supplier<String> ssh, Function<NodeSpec, String> vagrant) {
         this.state = state;
         this.machines = machines;
         this.ssh = ssh;
@@ -70,11 +75,12 @@ final class SshAccess {
     }
 
     private List<String> program(NodeSpec node) {
-        var args = new ArrayList<>(List.of(ssh, "-F", file(node).toString()));
+        var args = new ArrayList<>(List.of(ssh.get(), "-F", file(node).toString()));
         args.addAll(List.of(
                 "-oBatchMode=yes", "-oConnectTimeout=15", "-oServerAliveInterval=5", "-oServerAliveCountMax=3"));
         var socket = state.resolve("ssh-" + node.name());
-        if (socket.toString().getBytes(UTF_8).length <= MAX_SOCKET_PATH) { // one handshake for many calls
+        if (CAN_SHARE_CONNECTIONS
+                && socket.toString().getBytes(UTF_8).length <= MAX_SOCKET_PATH) { // one handshake for many calls
             makeFolder(); // without it OpenSSH exits instead of falling back
             args.addAll(
                     List.of("-oControlMaster=auto", "-oControlPersist=60", SshShell.pathOption("ControlPath", socket)));
@@ -84,7 +90,7 @@ final class SshAccess {
 
     /** Closes the shared control connection. */
     void disconnect(NodeSpec node) {
-        if (!config(node).isEmpty()) {
+        if (CAN_SHARE_CONNECTIONS && !config(node).isEmpty()) {
             var args = program(node);
             args.addAll(List.of("-O", "exit", node.name()));
             shell.run(ShellCommand.of(args));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.HostTools;
@@ -33,16 +34,16 @@ final class VagrantCli {
 
     private final Path state;
     private final Path folder;
-    private final String program;
+    private final Supplier<String> program;
     private final Shell shell = new LocalShell(Duration.ofMinutes(5));
     private final SshAccess ssh;
 
     /** Finds the Vagrantfile from the state directory, and the programs from the environment. */
     VagrantCli(Path state, Map<String, String> environment) {
         this.state = state;
-        this.program = HostTools.find(environment, "vagrant");
+        this.program = () -> HostTools.require(environment, "vagrant");
         this.folder = folderOf(Optional.ofNullable(state.getParent()).orElse(state));
-        this.ssh = new SshAccess(state, machines(), HostTools.find(environment, "ssh"), this::querySshConfig);
+        this.ssh = new SshAccess(state, machines(), () -> HostTools.require(environment, "ssh"), this::querySshConfig);
     }
 
     /** Where vagrant finds its Vagrantfile: in this folder, or the nearest above that has one. */
@@ -71,8 +72,8 @@ final class VagrantCli {
             // Our Vagrantfile writes it at boot. A query would contend with a running `vagrant up`.
             throw new MachineLostException("the machine %s does not run: `labctl up` boots it".formatted(node.name()));
         }
-        var output =
-                shell.run(ShellCommand.of(program, "ssh-config", node.name()).in(folder));
+        var output = shell.run(
+                ShellCommand.of(program.get(), "ssh-config", node.name()).in(folder));
         if (!output.out().contains("Host ")) {
             throw new MachineLostException(
                     "the machine %s does not run: `labctl up` boots it. vagrant says: ".formatted(node.name())
@@ -160,7 +161,7 @@ final class VagrantCli {
     }
 
     private List<String> args(String subcommand, String flag, List<NodeSpec> nodes) {
-        var args = new ArrayList<>(List.of(program, subcommand, flag));
+        var args = new ArrayList<>(List.of(program.get(), subcommand, flag));
         nodes.forEach(node -> args.add(node.name()));
         return args;
     }

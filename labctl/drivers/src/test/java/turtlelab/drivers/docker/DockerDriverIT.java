@@ -61,8 +61,8 @@ class DockerDriverIT {
         assertThat(calls("create").getLast())
                 .contains("--hostname node-b --network etcdnet --ip 10.10.10.12")
                 .contains("/.lab/node-b:")
-                .endsWith("exec turtled --env-file " + driver.location(B).conf());
-        assertThat(driver.location(B).conf().getParent()).isDirectory();
+                .endsWith("exec turtled --env-file " + driver.location(B).conf().onHost());
+        assertThat(driver.location(B).conf().onHost().getParent()).isDirectory();
     }
 
     @Test
@@ -102,7 +102,7 @@ class DockerDriverIT {
     void theHeapOfTheLabReachesTheContainerWheneverItStarts() throws IOException {
         create(A);
         driver.launch(A, ShellCommand.of("turtled").with(Map.of("TURTLED_HEAP", "512m")));
-        var environment = driver.location(A).conf().resolveSibling("lab.env");
+        var environment = driver.location(A).conf().onHost().resolveSibling("lab.env");
         assertThat(environment).hasContent("TURTLED_HEAP=512m");
         assertThat(calls("create")).singleElement().asString().contains(". " + environment);
     }

@@ -50,7 +50,7 @@ class PublishedPortsIT {
     /** Returns the command that created the container. */
     private String start(NodeSpec node, int client, int peer) throws IOException {
         open().create(List.of(node), _ -> {});
-        Files.writeString(open().location(node).conf(), """
+        Files.writeString(open().location(node).conf().onHost(), """
                 ETCD_LISTEN_PEER_URLS="http://%1$s:%3$d"
                 ETCD_LISTEN_CLIENT_URLS="http://%1$s:%2$d,http://localhost:%2$d"
                 """.formatted(node.vm(), client, peer));

@@ -68,7 +68,7 @@ class LocalShellIT {
         var script = "echo a; echo no >&2; until [ -e seen ]; do sleep 0.01; done; echo b; exit 2";
         var output = shell.stream(ShellCommand.of("sh", "-c", script).in(folder), line -> {
             lines.add(line);
-            shell.write(folder.resolve("seen"), line);
+            shell.write(NodePath.ofHost(folder.resolve("seen")), line);
         });
         assertThat(lines).containsExactly("a", "b");
         assertThat(output).isEqualTo(new ShellOutput(2, "", "no\n"));
@@ -112,8 +112,8 @@ class LocalShellIT {
     @Test
     void aWrittenFileHasTheWholeText() {
         var file = folder.resolve("conf");
-        shell.write(file, "one\n");
-        shell.write(file, "two\n");
+        shell.write(NodePath.ofHost(file), "one\n");
+        shell.write(NodePath.ofHost(file), "two\n");
         assertThat(file).hasContent("two\n");
         assertThat(folder).isDirectoryNotContaining("glob:**.new");
     }

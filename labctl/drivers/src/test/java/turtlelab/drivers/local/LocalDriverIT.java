@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.host.ProcessIdentity;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
@@ -68,7 +69,7 @@ class LocalDriverIT {
     @Test
     void theDaemonHasALogOfBothStreamsAndNothingToRead() {
         launchDaemon();
-        var log = driver.location(TURTLE).log();
+        var log = driver.location(TURTLE).log().onHost();
         assertThat(log).hasFileName("turtle1.log");
         eventually("the log has both streams", () -> Files.readString(log), "out green\nerr\n"::equals);
     }
@@ -79,7 +80,7 @@ class LocalDriverIT {
         driver.launch(TURTLE, ShellCommand.of("sh", "-c", "cd / && echo moved && exec sleep 600"));
         eventually(
                 "the daemon has moved",
-                () -> Files.readString(driver.location(TURTLE).log()),
+                () -> Files.readString(driver.location(TURTLE).log().onHost()),
                 "moved\n"::equals);
         assertThat(driver.process(TURTLE)).isPresent();
     }

@@ -12,6 +12,7 @@ import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.host.UserShell;
 import turtlelab.common.tls.Tls;
 
 /** A hint that a missing key exists in the other keyspace, since etcd keeps v2 and v3 apart. */
@@ -66,8 +67,13 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
     }
 
     private static String hint(String what, String key, int api, String name) {
-        return "hint: %1$s: ETCDCTL_API=%2$d etcdctl get %3$s%nhint: for all commands: export ETCDCTL_API=%2$d"
-                .formatted(what.formatted(key), api, name);
+        var shell = UserShell.current();
+        var version = String.valueOf(api);
+        return "hint: %s: %s%nhint: for all commands: %s"
+                .formatted(
+                        what.formatted(key),
+                        shell.withVariable("ETCDCTL_API", version, "etcdctl get " + name),
+                        shell.export("ETCDCTL_API", version));
     }
 
     private Optional<LightJson> send(V2HttpRequest request) {

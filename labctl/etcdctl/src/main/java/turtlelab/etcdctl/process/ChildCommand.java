@@ -1,6 +1,5 @@
 package turtlelab.etcdctl.process;
 
-import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
+import turtlelab.common.host.HostSystem;
 
 /** A user's command, run with empty stdin and extra environment variables. */
 public record ChildCommand(List<String> command, Map<String, String> environment) {
@@ -41,7 +41,7 @@ public record ChildCommand(List<String> command, Map<String, String> environment
         var builder = new ProcessBuilder(command);
         UserLocale.restore(builder.environment());
         builder.environment().putAll(environment);
-        builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+        builder.redirectInput(HostSystem.emptyInput());
         if (streams.areInheritable()) {
             builder.redirectOutput(ProcessBuilder.Redirect.INHERIT);
             builder.redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -96,7 +96,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
     private LiveLab withUniqueNames(LiveLab planned) {
         var nodes = new ArrayList<NodeSpec>();
         for (var node : planned.spec().nodes()) {
-            nodes.add(new NodeSpec(StaleRecords.newName(), node.local(), node.vm()));
+            nodes.add(node.withName(StaleRecords.newName()));
         }
         return new LiveLab(
                 planned.spec().withNodes(nodes),

@@ -2,14 +2,18 @@ package turtlelab.labctl.cli.dns;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.TSIG;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import turtlelab.common.discovery.dns.Dns;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.dns.DefaultNameServer;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.provider.CloudDnsProvider;
@@ -72,6 +76,9 @@ public final class DnsOptions {
             description = "How long resolvers may cache records (default: ${DEFAULT-VALUE}).")
     private long ttl = 5;
 
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
     /** The domain, without a trailing dot. */
     public String domain() {
         var text = domain.replaceAll("\\.$", "");
@@ -86,23 +93,30 @@ public final class DnsOptions {
         return ttl;
     }
 
-    /** The name server as given. */
+    /** The name server: {@code HOST:PORT} or {@code system}. */
     public String server() {
-        return server;
+        return resolve(Objects.requireNonNull(command), "--server", server);
+    }
+
+    /** The value of an address option. A default may move to another port; what the user has typed never does. */
+    static String resolve(CommandSpec command, String option, String value) {
+        return command.commandLine().getParseResult().hasMatchedOption(option)
+                ? value
+                : DefaultNameServer.resolve(value);
     }
 
     /** A resolver that queries from the given local address, or from any. */
     public Dns dns(Optional<String> from) {
         return server.equals("system")
                 ? DnsJavaResolver.system()
-                : DnsJavaResolver.at(OptionValues.address("--server", server), from, QUERY_TIMEOUT);
+                : DnsJavaResolver.at(OptionValues.address("--server", server()), from, QUERY_TIMEOUT);
     }
 
     /** The provider that hosts the records. */
     public DnsProvider provider(SessionMixin run) {
         return switch (providerKind) {
             case server ->
-                new Rfc2136Provider(OptionValues.address("--server", server), NodeRecords.name(domain()), tsig());
+                new Rfc2136Provider(OptionValues.address("--server", server()), NodeRecords.name(domain()), tsig());
             case cloudflare ->
                 CloudDnsProvider.open(
                         account(run.session().environment()),

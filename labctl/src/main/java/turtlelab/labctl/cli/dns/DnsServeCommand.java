@@ -4,10 +4,14 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
@@ -50,7 +54,7 @@ final class DnsServeCommand implements Callable<Integer> {
             names = "--listen",
             paramLabel = "HOST:PORT",
             defaultValue = DnsOptions.DEFAULT_SERVER,
-            description = "Where to listen (default: ${DEFAULT-VALUE}).")
+            description = "Where to listen (default: ${DEFAULT-VALUE}, or port 8053 if multicast DNS has that port).")
     private String listen = DnsOptions.DEFAULT_SERVER;
 
     @Option(
@@ -83,6 +87,9 @@ final class DnsServeCommand implements Callable<Integer> {
             description = "Fault: delay each response by this long.")
     private String delay = "0s";
 
+    @Spec
+    private @Nullable CommandSpec command;
+
     @Override
     public Integer call() throws InterruptedException {
         OptionValues.atLeast(0, "--negative-ttl", negativeTtl);
@@ -98,8 +105,9 @@ final class DnsServeCommand implements Callable<Integer> {
         var zone = new DnsZone(NodeRecords.name(domain), negativeTtl, time);
         var store = new FaultStore(new FaultDaemonProcess(
                 LabFolder.beside(run.session().labFile(), run.session().seat())));
+        var address = DnsOptions.resolve(Objects.requireNonNull(command), "--listen", listen);
         try (var server = DnsServer.open(
-                OptionValues.address("--listen", listen), zone, () -> withLabFaults(store, faults), time)) {
+                OptionValues.address("--listen", address), zone, () -> withLabFaults(store, faults), time)) {
             var at = server.address();
             run.print("%s:%d".formatted(at.getAddress().getHostAddress(), at.getPort()));
             run.printErr("serving %s: dig @%s -p %d _etcd-server._tcp.%s SRV"

@@ -22,8 +22,8 @@ import turtlelab.checker.history.HistoryWriter;
 import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.checker.workload.RecordingPlan;
 import turtlelab.checker.workload.Workload;
+import turtlelab.common.host.UserShell;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.check.CheckRun;
 import turtlelab.labctl.check.CheckTarget;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -173,7 +173,7 @@ final class RecordOptions {
                 target.lab().isEmpty(),
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),
                 scripting.seed(),
-                ShellCommand.of(command).commandLine(),
+                UserShell.current().join(command),
                 "labctl " + LabctlVersion.get());
     }
 

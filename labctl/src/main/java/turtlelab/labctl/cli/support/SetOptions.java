@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import turtlelab.common.host.UserShell;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -112,7 +112,7 @@ public final class SetOptions {
 
     private String asArguments() {
         return given.stream()
-                .map(it -> ShellCommand.of("--set", it).commandLine())
+                .map(it -> "--set " + UserShell.current().quote(it))
                 .collect(Collectors.joining(" "));
     }
 }

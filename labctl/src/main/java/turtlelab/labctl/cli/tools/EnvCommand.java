@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
+import turtlelab.common.host.UserShell;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.EtcdBinary;
@@ -23,7 +24,8 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "env",
         header = "Print the variables that point etcdctl at the lab.",
-        description = "For a shell: eval \"$(labctl env)\". It exports the endpoints, in a TLS lab root's certificate,"
+        description = "For a shell: eval \"$(labctl env)\". For PowerShell: labctl env | Invoke-Expression."
+                + " It exports the endpoints, in a TLS lab root's certificate,"
                 + " and a PATH that begins with the etcdctl of the lab's etcd."
                 + " For turtled that is etcd 3.5's, if it is installed.",
         footer = {"%nExamples:", "  labctl env", "  labctl env --client app --json"})
@@ -39,6 +41,12 @@ public final class EnvCommand implements Callable<Integer> {
             description = "Give a client of this name its own endpoints,"
                     + " on which `labctl fault add` can inject network faults.")
     private String client = "";
+
+    @Option(
+            names = "--shell",
+            paramLabel = "SHELL",
+            description = "The syntax: sh, powershell or cmd (default: that of the calling shell).")
+    private UserShell shell = UserShell.current();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -61,11 +69,11 @@ public final class EnvCommand implements Callable<Integer> {
             out.println(Json.write(variables));
             return ExitCodes.OK;
         }
-        variables.forEach((name, value) -> out.println(ClientVariables.export(name, value)));
+        variables.forEach((name, value) -> out.println(shell.export(name, value)));
         // Those of an earlier lab would turn TLS on.
         TLS_VARIABLES.stream()
                 .filter(it -> environment.containsKey(it) && !variables.containsKey(it))
-                .forEach(it -> out.println("unset " + it));
+                .forEach(it -> out.println(shell.unset(it)));
         return ExitCodes.OK;
     }
 

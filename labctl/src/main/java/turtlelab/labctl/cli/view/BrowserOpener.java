@@ -5,8 +5,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import turtlelab.drivers.api.HostTools;
+import turtlelab.common.host.ProcessCommands;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.Terminal;
 
 /**
  * An opener of pages in the user's browser. The URL is passed in a file that only the user can
@@ -25,8 +26,8 @@ public final class BrowserOpener implements AutoCloseable {
 
     /** Returns whether a browser was launched. */
     public boolean open(URI page) {
-        var opener = opener();
-        if (opener.isEmpty() || !session.terminal().live()) {
+        var opener = ProcessCommands.fileOpener(session.environment());
+        if (opener.isEmpty() || !(session.terminal().live() || Terminal.isOutput(session.streams()))) {
             return false;
         }
         try {
@@ -41,18 +42,6 @@ public final class BrowserOpener implements AutoCloseable {
         } catch (IOException _) {
             return false;
         }
-    }
-
-    private Optional<String> opener() {
-        var environment = session.environment();
-        if (System.getProperty("os.name", "").startsWith("Mac")) {
-            return Optional.of("open");
-        }
-        boolean hasDisplay = environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY");
-        if (hasDisplay && HostTools.findMissing(environment, "xdg-open").isEmpty()) {
-            return Optional.of("xdg-open");
-        }
-        return Optional.empty();
     }
 
     @Override

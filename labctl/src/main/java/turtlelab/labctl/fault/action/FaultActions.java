@@ -80,6 +80,6 @@ public final class FaultActions {
     }
 
     private static Path data(LiveLab lab, NodeSpec node) {
-        return lab.driver().location(node).data();
+        return lab.driver().location(node).data().onHost();
     }
 }

@@ -15,7 +15,7 @@ public record NodeControlClient(LiveLab lab, NodeSpec node) {
         var data = lab.driver().location(node).data();
         try {
             if (lab.hasLocalFiles(node)) {
-                new LabSocket(data).send(request);
+                new LabSocket(data.onHost()).send(request);
             } else {
                 lab.driver().shell(node).expect(ShellCommand.of("turtled", "lab-switch", data.toString(), request));
             }

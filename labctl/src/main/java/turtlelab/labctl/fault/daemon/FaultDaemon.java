@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.host.ProcFs;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
@@ -34,7 +35,7 @@ public final class FaultDaemon {
     private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
 
     private static final int MAX_LOGGED = 1000;
-    private static final Path WORKING_DIR = Path.of("/proc/self/cwd");
+    private static final Path WORKING_DIR = ProcFs.ofSelf("cwd");
 
     private final NodeProcessCache processes = new NodeProcessCache();
     private final RelayManager relayManager;

@@ -1,14 +1,13 @@
 package turtlelab.labctl.fault.daemon;
 
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.host.ProcFs;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
@@ -19,7 +18,7 @@ import turtlelab.labctl.lab.preflight.ConnectionOwners;
 /** A cache of the nodes' processes. Querying a container or machine is expensive, so it is rare. */
 final class NodeProcessCache {
 
-    private static final boolean HAS_PROC = Files.exists(Path.of("/proc/self"));
+    private static final boolean HAS_PROC = ProcFs.exists();
 
     private volatile Map<NodeSpec, NodeProcess> processes = Map.of();
     private Deadline nextRefresh = Deadline.in(Duration.ZERO, Clock.SYSTEM);

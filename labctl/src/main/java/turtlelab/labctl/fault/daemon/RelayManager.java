@@ -57,7 +57,7 @@ final class RelayManager {
             }
         }
         starting.remove(node);
-        for (int port : lab.faultDaemon().relayModeOf(node).of(lab.spec().ports())) {
+        for (int port : lab.faultDaemon().relayModeOf(node).of(lab.spec().portsOf(node))) {
             var key = new RelayKey(node, pid(node), port);
             if (key.pid() != 0 && !open.containsKey(key)) {
                 open(lab, key);
@@ -93,7 +93,7 @@ final class RelayManager {
                     e);
         }
         Function<InetSocketAddress, String> caller = key.port()
-                        == lab.spec().ports().client()
+                        == lab.spec().portsOf(key.node()).client()
                 ? _ -> RelayLink.CLIENTS
                 : from -> processes.ownerOf(from, front).map(NodeSpec::name).orElse(UNKNOWN_PEER);
         open.put(

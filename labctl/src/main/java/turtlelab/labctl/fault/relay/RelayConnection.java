@@ -8,6 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.host.HostSystem;
 
 /** One client's connection through the relay. */
 final class RelayConnection {
@@ -42,6 +43,10 @@ final class RelayConnection {
                 node) {
             client.socket().setTcpNoDelay(true);
             node.socket().setTcpNoDelay(true);
+            if (HostSystem.current() == HostSystem.MAC && target.getAddress().isLoopbackAddress()) {
+                // Peer certificates name 127.0.0.1. macOS would connect from the target's own alias.
+                node.bind(new InetSocketAddress("127.0.0.1", 0));
+            }
             node.socket().connect(target, CONNECT_TIMEOUT_MILLIS);
             var pump = new RelayPump(client, node, this::link, faultTable);
             var interceptor = new FrameInterceptor(pump, this::link, holdQueue);

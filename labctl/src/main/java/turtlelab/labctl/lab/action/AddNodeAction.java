@@ -11,6 +11,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
+import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabDiagnosis;
@@ -107,7 +108,8 @@ public final class AddNodeAction {
                 return node;
             }
         }
-        return name.isEmpty() ? NodeNumbering.nextUnused(nodes) : NodeNumbering.named(name, nodes);
+        var next = name.isEmpty() ? NodeNumbering.nextUnused(nodes) : NodeNumbering.named(name, nodes);
+        return SharedLoopback.ofThisMachine().place(lab.spec(), next);
     }
 
     /** The member at the node's URL, if it has yet to start or to be promoted. */

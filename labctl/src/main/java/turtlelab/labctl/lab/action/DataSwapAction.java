@@ -44,7 +44,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
             if (lab.driver() instanceof MachineDriver machines) {
                 new DataUploader(machines, nodes, progress).upload(staging);
             } else {
-                Files.move(copy, data.resolve("member"));
+                Files.move(copy, data.onHost().resolve("member"));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -112,7 +112,7 @@ public final class HealthWaiter {
     private void awaitRelay(NodeSpec node) throws InterruptedException {
         var address = lab.driver().location(node).address();
         BooleanSupplier isOver = () ->
-                !lab.faultDaemon().isRelayPortClosed(node, address, lab.spec().ports())
+                !lab.faultDaemon().isRelayPortClosed(node, address, lab.spec().portsOf(node))
                         || lab.process(node).isEmpty();
         if (!Deadline.in(timeout, lab.time()).await(MIN_INTERVAL, isOver)) {
             throw LabException.unavailable("the relay did not open the peer port of %s: see %s"

@@ -96,7 +96,7 @@ public final class RestoreAction {
     }
 
     private Path data(NodeSpec node) {
-        return lab.driver().location(node).data();
+        return lab.driver().location(node).data().onHost();
     }
 
     private static void move(Path from, Path to) {

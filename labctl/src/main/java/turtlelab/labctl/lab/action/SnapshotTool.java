@@ -72,7 +72,8 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
 
     private static Path toolBeside(Path etcd) {
         return ProgramLocator.restoreToolBeside(etcd)
-                .orElseThrow(() -> failure("no etcdutl or etcdctl beside %s: apt install etcd-client".formatted(etcd)));
+                .orElseThrow(() ->
+                        failure("no etcdutl or etcdctl beside %s: run `labctl tools install etcd`".formatted(etcd)));
     }
 
     private ShellOutput run(Path program, String subcommand, List<String> flags) {

@@ -16,6 +16,8 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
+import turtlelab.drivers.api.HostPorts;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
@@ -224,9 +226,10 @@ public final class KubeControlPlane {
         return "https://" + host() + ":" + port();
     }
 
-    /** A loopback address that no other lab has. */
+    /** The first node's loopback address, which no other lab has, or 127.0.0.1 on a host that lacks it. */
     private String host() {
-        return lab.spec().nodes().getFirst().local();
+        var own = lab.spec().nodes().getFirst().local();
+        return HostPorts.canListen(own, 0) ? own : NodeSpec.SHARED_ADDRESS;
     }
 
     private int port() {

@@ -52,7 +52,7 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     private String address(NodeSpec node) {
         return isLocal(node)
                 ? lab.driver().location(node).address()
-                : published(node, lab.spec().ports().client()).getHost();
+                : published(node, lab.spec().portsOf(node).client()).getHost();
     }
 
     private URI published(NodeSpec node, int port) {
@@ -60,7 +60,7 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     }
 
     private Stream<Diagnostic> checkPublishedPorts(NodeSpec node) {
-        var ports = lab.spec().ports();
+        var ports = lab.spec().portsOf(node);
         var published = Stream.of(ports.client(), ports.peer())
                 .map(it -> published(node, it).getPort())
                 .toList();
@@ -69,7 +69,7 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     }
 
     private Stream<Diagnostic> checkPorts(NodeSpec node) {
-        var ports = lab.spec().ports();
+        var ports = lab.spec().portsOf(node);
         var alternative = lab.folder().isRecorded() ? "" : ALTERNATIVE;
         lab.faultDaemon().relayModeOf(node).of(ports).forEach(port -> awaitRelease(node, port));
         var backendPorts = lab.faultDaemon().relayMode().orElse(RelayMode.NONE).of(ports).stream()

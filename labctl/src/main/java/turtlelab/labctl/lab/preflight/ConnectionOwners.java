@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import turtlelab.common.base.Clock;
-import turtlelab.drivers.local.Lsof;
-import turtlelab.drivers.local.ProcSockets;
+import turtlelab.common.host.Lsof;
+import turtlelab.common.host.ProcSockets;
 
 /**
  * An index from loopback connections to the processes that opened them. Thread-safe.

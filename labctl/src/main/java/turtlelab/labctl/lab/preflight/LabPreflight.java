@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -18,6 +19,9 @@ public record LabPreflight(LiveLab lab) {
      * @throws LabException listing every problem with its fix
      */
     public void check(List<NodeSpec> nodes) {
+        if (nodes.stream().anyMatch(lab::hasLocalFiles)) {
+            LocalDriver.requireSupported();
+        }
         if (!nodes.isEmpty()) {
             requireNoProblems(findings(nodes));
         }
@@ -56,7 +60,7 @@ public record LabPreflight(LiveLab lab) {
                 .flatMap(it -> lab
                         .spec()
                         .engine()
-                        .dataDirError(lab.driver().location(it).data())
+                        .dataDirError(lab.driver().location(it).data().onHost())
                         .stream())
                 .map(what -> Diagnostic.problem(what, ""))
                 .toList();

@@ -46,7 +46,7 @@ public record LeftoverDataCheck(LiveLab lab) {
     }
 
     private Path data(NodeSpec node) {
-        return lab.driver().location(node).data();
+        return lab.driver().location(node).data().onHost();
     }
 
     /** The cluster that the node's data belongs to; real etcd does not store it in plain text. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.api.HostPorts;
 
 /**
@@ -18,8 +19,8 @@ public record LoopbackAddresses(boolean isMac, Predicate<String> has) {
 
     /** Those that this machine has now. */
     public static LoopbackAddresses ofThisMachine() {
-        var system = System.getProperty("os.name", "");
-        return new LoopbackAddresses(system.startsWith("Mac"), it -> HostPorts.canListen(it, ANY_PORT));
+
+        return new LoopbackAddresses(HostSystem.current() == HostSystem.MAC, it -> HostPorts.canListen(it, ANY_PORT));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import turtlelab.common.host.ProcFs;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.PidFile;
 import turtlelab.labctl.lab.LabFile;
@@ -20,7 +21,7 @@ record OtherLab(Path folder, Optional<Seat> seat) {
     /** The lab that this process is a node of, found by its working directory. */
     static Optional<OtherLab> ofProcess(long pid) {
         try {
-            var home = Files.readSymbolicLink(Path.of("/proc/" + pid + "/cwd"));
+            var home = Files.readSymbolicLink(ProcFs.ofProcess(pid, "cwd"));
             var state = home.resolveSibling("");
             boolean isNode = new LabFolder(state).isRecorded()
                     && new PidFile(home.resolve("pid"))

@@ -3,6 +3,8 @@ package turtlelab.labctl.lab.preflight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import turtlelab.common.host.ProcFields;
+import turtlelab.common.host.ProcFs;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.SizeFormat;
@@ -34,7 +36,7 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
 
     /** Checks against the real {@code /proc}. */
     public ResourceCheck(Engine engine, String heap, Path folder) {
-        this(engine, heap, folder, Path.of("/proc"));
+        this(engine, heap, folder, ProcFs.root());
     }
 
     /** Checks for the nodes of a lab. */
@@ -64,7 +66,7 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
     public Diagnostic memory(int nodes, int heaps) {
         var available = availableMemory();
         if (available.isEmpty()) {
-            return Diagnostic.note("memory: unknown on this system (no /proc)", "");
+            return Diagnostic.note("memory: unknown on this system", "");
         }
         long free = available.getAsLong() + meminfo("SwapFree:").orElse(0);
         var what = "memory: %s available".formatted(SizeFormat.of(free));

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.common.text.Printable;
-import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LabSpec;
@@ -34,9 +33,10 @@ public record LabDescriptor(String state, String driver, String engine, List<Str
     }
 
     static LabDescriptor of(LabFolder folder, LabSpec lab) {
+        boolean isLocal = lab.driver().equals(LocalDriver.NAME);
         var endpoints = lab.nodes().stream()
-                .map(lab.driver().equals(LocalDriver.NAME) ? NodeSpec::local : NodeSpec::vm)
-                .map(it -> lab.url(it + ":" + lab.ports().client()));
+                .map(it -> lab.url((isLocal ? it.boundAddress() : it.vm()) + ":"
+                        + lab.portsOf(it).client()));
         return new LabDescriptor(
                 folder.path().toString(), lab.driver(), lab.engine().id(), endpoints.toList());
     }

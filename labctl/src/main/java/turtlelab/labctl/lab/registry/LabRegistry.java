@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
+import turtlelab.common.host.HostFiles;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
@@ -49,7 +49,8 @@ public record LabRegistry(Path shared) {
      * reboot.
      */
     public static LabRegistry of(Map<String, String> environment) {
-        return new LabRegistry(Path.of(environment.getOrDefault("LAB_ROSTER", "/var/tmp")));
+        return new LabRegistry(Path.of(environment.getOrDefault(
+                "LAB_ROSTER", HostFiles.persistentTempFolder().toString())));
     }
 
     /** The existing labs, ordered by seat. */
@@ -106,7 +107,7 @@ public record LabRegistry(Path shared) {
         try {
             var file = Files.createTempFile(shared, PREFIX, SUFFIX);
             Mapper.JSON.writeValue(file.toFile(), descriptor);
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+            HostFiles.makeReadable(file);
         } catch (IOException _) {
             return; // the next command tries again
         }

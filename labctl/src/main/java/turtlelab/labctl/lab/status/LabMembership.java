@@ -46,7 +46,8 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
     }
 
     private static PeerPortClient port(LiveLab lab, NodeSpec node) {
-        var url = lab.spec().url(lab.driver().endpoint(node, lab.spec().ports().peer()));
+        var url = lab.spec()
+                .url(lab.driver().endpoint(node, lab.spec().portsOf(node).peer()));
         return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
     }
 

@@ -10,11 +10,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.client.NodeStatus;
+import turtlelab.common.host.UserShell;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
+import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.preflight.PortCheck;
 
 /**
@@ -204,7 +206,8 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
                 .max()
                 .orElse(0);
         if (revision == 0) {
-            return "authentication is on: export ETCDCTL_USER=root:PASSWORD, and ask again";
+            return "authentication is on: " + UserShell.current().export("ETCDCTL_USER", "root:PASSWORD")
+                    + ", and ask again";
         }
         return ("drop the old revisions with `labctl ctl compaction %d --physical`, then run `labctl ctl defrag` and"
                         + " `labctl ctl alarm disarm`."
@@ -218,7 +221,8 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
     }
 
     private NodeSpec nextNode() {
-        return NodeNumbering.nextUnused(lab.spec().nodes());
+        return SharedLoopback.ofThisMachine()
+                .place(lab.spec(), NodeNumbering.nextUnused(lab.spec().nodes()));
     }
 
     private String addNextNode() {

@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Ports;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.preflight.LoopbackAddresses;
 
 /**
@@ -18,8 +20,9 @@ import turtlelab.labctl.lab.preflight.LoopbackAddresses;
  * so two programs never choose the same block and a killed one releases it.
  *
  * @param prefix the first three octets, with a trailing dot
+ * @param sharedBlock 0, or the block of {@link SharedLoopback} ports that is reserved if the host lacks the addresses
  */
-record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable {
+record ReservedSubnet(String prefix, int sharedBlock, ServerSocket held) implements AutoCloseable {
 
     private static final List<String> ALL =
             IntStream.rangeClosed(60, 254).mapToObj("127.0.%d."::formatted).toList();
@@ -48,11 +51,33 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     static ReservedSubnet reserveFirst(List<String> prefixes, LoopbackAddresses loopback) {
         var net =
                 prefixes.stream().flatMap(prefix -> tryReserve(prefix).stream()).findFirst();
-        if (net.isEmpty()) {
-            loopback.check(addresses(prefixes.getFirst()));
+        if (net.isPresent()) {
+            return net.get();
+        }
+        if (addresses(prefixes.getLast()).stream().allMatch(loopback.has())) {
             throw none();
         }
-        return net.get();
+        loopback.check(List.of(NodeSpec.SHARED_ADDRESS));
+        return reserveSharedBlock();
+    }
+
+    private static ReservedSubnet reserveSharedBlock() {
+        var blocks = SharedLoopback.temporaryBlocks();
+        for (int i = 0; i < blocks.size(); i++) {
+            int block = blocks.get(i);
+            var held = listen(NodeSpec.SHARED_ADDRESS, SharedLoopback.servicePort(block, 0));
+            if (held.isPresent() && arePortsFree(block)) {
+                return new ReservedSubnet(ALL.get(i), block, held.get());
+            }
+            held.ifPresent(ReservedSubnet::close);
+        }
+        throw LabException.invalid("no ports are free for a temporary lab: end other runs of labctl");
+    }
+
+    private static boolean arePortsFree(int block) {
+        return IntStream.range(block, block + (LAST_NODE - HOLDER) * SharedLoopback.PORTS_PER_NODE)
+                .allMatch(it -> canListen(NodeSpec.SHARED_ADDRESS, it)
+                        && canListen(NodeSpec.SHARED_ADDRESS, RelayMode.backendPort(it)));
     }
 
     private static List<String> addresses(String prefix) {
@@ -73,7 +98,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
             close(held.get());
             return Optional.empty();
         }
-        return held.map(it -> new ReservedSubnet(prefix, it));
+        return held.map(it -> new ReservedSubnet(prefix, 0, it));
     }
 
     private static boolean isFree(String prefix) {
@@ -114,7 +139,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     /** This many nodes on the subnet, numbered with the given name prefix. */
     List<NodeSpec> nodes(String namePrefix, int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> node(namePrefix + (i + 1), prefix + (FIRST_NODE + i)))
+                .mapToObj(i -> node(namePrefix + (i + 1), i, prefix))
                 .toList();
     }
 
@@ -122,12 +147,13 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     List<NodeSpec> adopt(List<NodeSpec> nodes) {
         var lan = prefix.replace("127.0.", "10.2.");
         return IntStream.range(0, nodes.size())
-                .mapToObj(i -> new NodeSpec(nodes.get(i).name(), prefix + (FIRST_NODE + i), lan + (FIRST_NODE + i)))
+                .mapToObj(i -> node(nodes.get(i).name(), i, lan))
                 .toList();
     }
 
-    private static NodeSpec node(String name, String address) {
-        return new NodeSpec(name, address, address);
+    private NodeSpec node(String name, int index, String lan) {
+        int port = sharedBlock == 0 ? 0 : sharedBlock + index * SharedLoopback.PORTS_PER_NODE;
+        return new NodeSpec(name, prefix + (FIRST_NODE + index), lan + (FIRST_NODE + index), port);
     }
 
     @Override

@@ -12,6 +12,7 @@ import turtlelab.common.base.InParallel;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.local.ExitWatchdog;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFolder;
@@ -63,6 +64,7 @@ public final class TemporaryLab implements AutoCloseable {
     }
 
     private static TemporaryLab open(Function<ReservedSubnet, LabSpec> plan) {
+        LocalDriver.requireSupported();
         var net = ReservedSubnet.reserve();
         try {
             var lab = plan.apply(net);

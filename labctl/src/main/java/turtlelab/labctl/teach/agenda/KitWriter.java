@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import turtlelab.common.host.HostFiles;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
@@ -93,8 +93,7 @@ To host a class: labctl room serve --host-labs --agenda agenda.yaml --listen ADD
                     "this build has no Java runtime to include: write the kit on Linux, with a JDK that has jlink");
         }
         var bin = Files.createDirectory(kit.resolve("bin"));
-        Files.setPosixFilePermissions(
-                Files.writeString(bin.resolve("labctl"), LAUNCHER), PosixFilePermissions.fromString("rwxr-xr-x"));
+        HostFiles.makeExecutable(Files.writeString(bin.resolve("labctl"), LAUNCHER));
         for (var name : List.of("etcdctl", "etcdutl")) {
             Files.createSymbolicLink(bin.resolve(name), Path.of("labctl"));
         }

@@ -20,14 +20,14 @@ record BackgroundClients(ProgressStore store) {
     private static final int MAX_OUTPUT = 16 * 1024;
 
     /** Starts a command, and returns its number. */
-    int start(ShellCommand command) throws IOException {
+    int start(ShellCommand command, Consumer<ProcessBuilder> setup) throws IOException {
         int number = IntStream.rangeClosed(1, MAX_CLIENTS)
                 .filter(it -> client(it).process().isEmpty())
                 .findFirst()
                 .orElseThrow(() -> LabException.refused(
                         MAX_CLIENTS + " commands run in the background: `labctl lesson retry` ends them"));
         Files.createDirectories(home(number));
-        client(number).launch(List.of(), command);
+        client(number).launch(List.of(), command, setup);
         return number;
     }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import turtlelab.classroom.lesson.IncidentDefinition;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
@@ -17,6 +18,7 @@ import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
@@ -41,30 +43,39 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         if (program.isEmpty()) {
             return host.run(ofLabctl(allowed.args()), input);
         }
-        var output = new LocalShell(TIMEOUT)
-                .run(reading(input, external(program.get(), args)).in(scratch()));
+        var command = external(program.get(), args).in(scratch());
+        var output = withInput(input, command.environment(), setup -> new LocalShell(TIMEOUT).run(command, setup));
         return new LessonHost.CommandResult(output.exitCode(), output.out());
     }
 
-    /** The command with this standard input, and with its errors among its output. */
-    private ShellCommand reading(String input, List<String> argv) throws IOException {
-        var file = Files.writeString(Files.createTempFile(scratch(), ".input", ""), input);
-        var all =
-                new ArrayList<>(List.of("/bin/sh", "-c", "exec <\"$0\" 2>&1; rm \"$0\"; exec \"$@\"", file.toString()));
-        all.addAll(argv);
-        return ShellCommand.of(all);
+    private interface Launcher<T> {
+        T launch(Consumer<ProcessBuilder> setup) throws IOException;
+    }
+
+    /**
+     * Launches a client with this standard input, and with its errors among its output. The variables replace the
+     * participant's client variables, which may name another cluster.
+     */
+    private <T> T withInput(String input, Map<String, String> variables, Launcher<T> launcher) throws IOException {
+        var file = Files.writeString(Files.createTempFile(scratch(), ".input", ""), input)
+                .toFile();
+        try {
+            return launcher.launch(builder -> {
+                builder.redirectInput(file).redirectErrorStream(true);
+                builder.environment().keySet().removeIf(it -> it.matches("(?i)ETCDCTL_.*|KUBE.*|.*_proxy"));
+                builder.environment().putAll(variables);
+            });
+        } finally {
+            var _ = file.delete(); // Windows keeps the input of a background client until the lesson's folder goes
+        }
     }
 
     /** Starts a client in the background, and returns its number. */
     int start(List<String> args, String input) throws IOException {
-        var command = programFor(check(args, input))
-                .map(it -> ShellCommand.of(external(it, args)))
-                .orElseGet(() -> {
-                    var labctl = new LessonServices(host.folder()).command(ofLabctl(args));
-                    return ShellCommand.of(withVariables(Map.of(), labctl.args()))
-                            .with(labctl.environment());
-                });
-        return new BackgroundClients(store).start(reading(input, command.args()).with(command.environment()));
+        var real = programFor(check(args, input)).map(it -> external(it, args));
+        var command = real.orElseGet(() -> new LessonServices(host.folder()).command(ofLabctl(args)));
+        var variables = real.map(ShellCommand::environment).orElse(Map.of());
+        return withInput(input, variables, setup -> new BackgroundClients(store).start(command, setup));
     }
 
     String get(String url) throws IOException {
@@ -98,9 +109,12 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     LessonScope scope() {
         var addresses = new HashSet<>(new LessonServices(host.folder()).addresses());
         var live = host.existingLab().orElseGet(() -> host.live(host.described()));
-        var ports = live.spec().ports();
-        var planned = programs.target().onMachines() ? live.spec() : live.spec().withNodes(MAX_NODES);
+
+        var planned = programs.target().onMachines()
+                ? live.spec()
+                : SharedLoopback.ofThisMachine().applyTo(live.spec().withNodes(MAX_NODES));
         for (var node : planned.nodes()) {
+            var ports = planned.portsOf(node);
             var address = live.driver().location(node).address();
             addresses.addAll(List.of(
                     address,
@@ -149,7 +163,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
                         .isPresent();
     }
 
-    private List<String> external(Path program, List<String> args) {
+    private ShellCommand external(Path program, List<String> args) {
         var variables = new HashMap<String, String>();
         host.existingLab().ifPresent(lab -> {
             variables.putAll(new KubeControlPlane(lab).environment());
@@ -159,18 +173,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
         });
         var argv = new ArrayList<>(args);
         argv.set(0, program.toAbsolutePath().toString());
-        return withVariables(variables, argv);
-    }
-
-    /** Replaces the learner's client variables, which may name another cluster. */
-    private static List<String> withVariables(Map<String, String> variables, List<String> argv) {
-        var all = new ArrayList<>(List.of("env"));
-        System.getenv().keySet().stream()
-                .filter(it -> it.matches("(?i)ETCDCTL_.*|KUBE.*|.*_proxy"))
-                .forEach(it -> all.addAll(List.of("-u", it)));
-        variables.forEach((name, value) -> all.add(name + "=" + value));
-        all.addAll(argv);
-        return all;
+        return ShellCommand.of(argv).with(variables);
     }
 
     private static boolean has(List<String> args, String prefix) {

@@ -14,7 +14,6 @@ import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.labclock.ClockSpeed;
-import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.BootstrapConfig;
@@ -23,6 +22,7 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
@@ -115,13 +115,14 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                     .withSettings(settings(inheritedSettings(described.settings()), lessonSetup, engine))
                     .withTls(lessonSetup.tls());
         }
-        var lab = described
+        var numbered = described
                 .withDriver(LabFile.defaults().driver())
                 .withEngine(engine)
                 .withSettings(settings(LabSettings.NONE, lessonSetup, engine))
                 .withTls(lessonSetup.tls())
-                .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
+                .withNodes(List.of(first.withName("turtle1")))
                 .withNodes(lessonSetup.size());
+        var lab = SharedLoopback.ofThisMachine().applyTo(numbered);
         if (engine != Engine.ETCD) {
             return lab;
         }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonRequirement;
 import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.common.host.UserShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EtcdBinary;
@@ -44,13 +45,13 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             return obstacle;
         }
         int count = machines.map(it -> it.spec().nodes().size()).orElse(0);
-        var advice = "it needs %d machines, and there are %d:"
-                + " create them with `TURTLES=%d vagrant up`, or leave out --driver";
+        var advice = "it needs %d machines, and there are %d:" + " create them with `%s`, or leave out --driver";
         return lesson.setups()
                 .map(LessonSetup::size)
                 .filter(it -> it != count)
                 .findFirst()
-                .map(it -> advice.formatted(it, count, it));
+                .map(it -> advice.formatted(
+                        it, count, UserShell.current().withVariable("TURTLES", it.toString(), "vagrant up")));
     }
 
     /** The releases whose installation would meet the lesson's unmet needs. */
@@ -98,7 +99,7 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     private static String advice(LessonRequirement need) {
         return switch (need) {
             case TURTLED, LOCAL -> "it needs features that only turtled has: pass --engine turtled";
-            case RESTORE -> "there is no etcdutl or etcdctl beside etcd: apt install etcd-client";
+            case RESTORE -> "there is no etcdutl or etcdctl beside etcd: run `labctl tools install etcd`";
             case REVISION_BUMP ->
                 "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or --engine turtled";
             case KUBERNETES -> "it needs kube-apiserver and kubectl: run `labctl tools install kubernetes`";

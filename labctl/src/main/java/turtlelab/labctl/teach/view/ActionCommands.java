@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import turtlelab.classroom.action.LabAction;
 import turtlelab.classroom.state.LabViewState;
+import turtlelab.common.host.UserShell;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.Engine;
 
 /** A translator from page actions to labctl command lines. */
@@ -77,7 +77,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
 
     /** The command line, quoted for a shell. */
     static String commandLine(List<String> args) {
-        return "labctl " + ShellCommand.of(args).commandLine();
+        return "labctl " + UserShell.current().join(args);
     }
 
     private List<String> partition(List<String> group) {

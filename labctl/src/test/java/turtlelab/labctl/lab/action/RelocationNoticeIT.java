@@ -71,7 +71,7 @@ class RelocationNoticeIT {
     /** Starts the daemon for the nth time on this data. */
     private void launch(LiveLab where, int times) {
         where.launch(turtle);
-        var keys = where.driver().location(turtle).data().resolve("keys");
+        var keys = where.driver().location(turtle).data().onHost().resolve("keys");
         eventually("the daemon has noted start " + times, () -> Files.readAllLines(keys), it -> it.size() == times);
     }
 
@@ -152,7 +152,7 @@ class RelocationNoticeIT {
     @Test
     void dataThatAUserKeepsElsewhereStayThere() throws Exception {
         stop(lab);
-        var conf = lab.driver().location(turtle).conf();
+        var conf = lab.driver().location(turtle).conf().onHost();
         var own = folder.resolve("fast disk/turtle1");
         Files.writeString(
                 conf,

@@ -87,7 +87,7 @@ class RestoreActionIT {
     @Test
     void etcdIsNeverStartedOnTheDataOfATurtled() throws IOException {
         for (var node : lab.spec().nodes()) {
-            var member = lab.driver().location(node).data().resolve("member");
+            var member = lab.driver().location(node).data().onHost().resolve("member");
             Files.createFile(Files.createDirectories(member).resolve("state.mv"));
         }
 

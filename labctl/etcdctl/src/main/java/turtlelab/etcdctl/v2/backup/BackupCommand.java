@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.host.HostFiles;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 
@@ -78,8 +78,8 @@ public final class BackupCommand {
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        create(Objects.requireNonNullElse(to.getParent(), to));
-        create(to);
+        HostFiles.createPrivateFolders(Objects.requireNonNullElse(to.getParent(), to));
+        HostFiles.createPrivateFolders(to);
         for (var file : files(from)) {
             if (!NOT_COPIED.contains(file.getFileName().toString())) {
                 Files.copy(file, to.resolve(file.getFileName()));
@@ -88,15 +88,10 @@ public final class BackupCommand {
     }
 
     private static void copyAll(Path from, Path to) throws IOException {
-        create(to);
+        HostFiles.createPrivateFolders(to);
         for (var file : files(from)) {
             Files.copy(file, to.resolve(file.getFileName()));
         }
-    }
-
-    private static void create(Path folder) throws IOException {
-        var ownersOnly = PosixFilePermissions.fromString("rwx------");
-        Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(ownersOnly));
     }
 
     private static List<Path> files(Path folder) throws IOException {

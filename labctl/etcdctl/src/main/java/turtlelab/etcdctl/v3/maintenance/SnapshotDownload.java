@@ -9,10 +9,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
@@ -21,6 +18,7 @@ import java.util.Set;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.SnapshotRequest;
 import turtlelab.api.SnapshotResponse;
+import turtlelab.common.host.HostFiles;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 
@@ -36,14 +34,13 @@ final class SnapshotDownload {
 
     static void to(Path target, GrpcCluster cluster) throws GrpcCallException, IOException {
         var part = target.resolveSibling(target.getFileName() + ".part");
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        var file = open(part, ownerOnly);
+        var file = open(part);
         try {
             try (file) {
                 receive(file, cluster);
                 file.force(true);
             }
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            HostFiles.replace(target, part);
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
         } finally {
@@ -51,9 +48,9 @@ final class SnapshotDownload {
         }
     }
 
-    private static FileChannel open(Path part, FileAttribute<?> mode) throws IOException {
+    private static FileChannel open(Path part) throws IOException {
         try {
-            return FileChannel.open(part, NEW, mode);
+            return HostFiles.openPrivately(part, NEW);
         } catch (FileSystemException e) {
             var why = switch (e) {
                 case NoSuchFileException _ -> "no such file or directory";

@@ -1,4 +1,4 @@
-package turtlelab.drivers.local;
+package turtlelab.common.host;
 
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.preflight;
+package turtlelab.common.host;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,17 +1,12 @@
-package turtlelab.drivers.local;
+package turtlelab.common.host;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import turtlelab.drivers.exec.CommandFailedException;
-import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.ShellCommand;
 
 /** A lookup of socket owners with {@code lsof}, for systems without {@code /proc} such as macOS. */
 public final class Lsof {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private Lsof() {}
 
@@ -22,20 +17,18 @@ public final class Lsof {
     }
 
     /** The processes that have a file open below this folder. */
-    static List<Long> pidsUsing(Path folder) {
+    public static List<Long> pidsUsing(Path folder) {
         return list("+D", folder.toString());
     }
 
     private static List<Long> list(String option, String selector) {
         try {
-            return new LocalShell(TIMEOUT)
-                    .run(ShellCommand.of("lsof", "-nP", "-t", option, selector))
-                    .out()
+            return HostQuery.run("lsof", "-nP", "-t", option, selector)
                     .lines()
                     .filter(line -> line.matches("[0-9]{1,18}"))
                     .map(Long::valueOf)
                     .toList();
-        } catch (CommandFailedException _) { // lsof is not installed
+        } catch (IOException _) { // lsof is not installed
             return List.of();
         }
     }

@@ -1,4 +1,4 @@
-package turtlelab.drivers.local;
+package turtlelab.common.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ public final class ProcSockets {
     /** A line of a table. */
     public record Row(String local, String remote, String state, String user, String inode) {
 
-        boolean isHeldBy(long pid) {
+        public boolean isHeldBy(long pid) {
             return filesOf(pid).contains(file());
         }
 
@@ -36,18 +36,10 @@ public final class ProcSockets {
 
     /** The targets of a process's file descriptors. */
     public static List<String> filesOf(long pid) {
-        try (var files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
-            return files.map(ProcSockets::target).toList();
+        try (var files = Files.list(ProcFs.ofProcess(pid, "fd"))) {
+            return files.map(ProcFs::readLink).toList();
         } catch (IOException | UncheckedIOException _) { // another user's, or gone
             return List.of();
-        }
-    }
-
-    static String target(Path descriptor) {
-        try {
-            return Files.readSymbolicLink(descriptor).toString();
-        } catch (IOException _) { // closed meanwhile
-            return "";
         }
     }
 
@@ -64,7 +56,7 @@ public final class ProcSockets {
         return Files.exists(TABLES.getFirst());
     }
 
-    static Optional<Row> find(Predicate<Row> wanted) {
+    public static Optional<Row> find(Predicate<Row> wanted) {
         return rows(wanted).findFirst();
     }
 

@@ -1,9 +1,9 @@
-package turtlelab.drivers.local;
+package turtlelab.common.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import turtlelab.drivers.local.ProcessIdentity.Stat;
+import turtlelab.common.host.ProcessIdentity.Stat;
 
 class ProcessIdentityTest {
 

@@ -1,4 +1,4 @@
-package turtlelab.drivers.local;
+package turtlelab.common.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.api.HostTools;
 
 class ProcessTableIT {
 
@@ -32,7 +31,7 @@ class ProcessTableIT {
 
     @Test
     void withoutProcAPausedProcessAndItsMemoryAreSeen() throws Exception {
-        assumeTrue(HostTools.findMissing(System.getenv(), "ps").isEmpty(), "no ps");
+        assumeTrue(ProgramSearch.of(System.getenv()).find("ps").isPresent(), "no ps");
         var table = new ProcessTable(proc);
         var process = new ProcessBuilder("/bin/sh", "-c", "kill -STOP $$").start();
         try {
@@ -42,5 +41,12 @@ class ProcessTableIT {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** The links that would answer lead elsewhere here, which is how Java 26 sees links that do not exist. */
+    @Test
+    void withoutProcAProcessIsTakenToRunInItsFolder(@TempDir Path home) throws IOException {
+        Files.createDirectories(proc.resolve("42/cwd"));
+        assertThat(new ProcessTable(proc).runsIn(42, home, home.resolve("log"))).isTrue();
     }
 }

@@ -1,24 +1,25 @@
-package turtlelab.drivers.local;
+package turtlelab.common.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import turtlelab.drivers.api.NodeProcess;
-import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.drivers.local.ProcessIdentity.Stat;
+import turtlelab.common.host.ProcessIdentity.Stat;
 
 /** This machine's processes: {@code /proc} where there is one, else Java and {@code ps}. */
-final class ProcessTable {
+public final class ProcessTable {
+    public static final ProcessTable OF_HOST = new ProcessTable(ProcFs.root());
 
     private static final Pattern RESIDENT = Pattern.compile("\nVmRSS:\\s*(\\d+)");
 
     private final Path proc;
+
+    /** The state of a live process. Its resident memory is 0 if the host does not reveal it. */
+    public record Status(long pid, boolean paused, long residentBytes) {}
 
     ProcessTable(Path proc) {
         this.proc = proc;
@@ -29,30 +30,34 @@ final class ProcessTable {
     }
 
     /** The process that currently has this PID. */
-    Optional<Stat> lookup(long pid) {
+    public Optional<Stat> lookup(long pid) {
         return hasProcFs() ? readProcStat(pid) : ProcessHandle.of(pid).flatMap(ProcessTable::stat);
     }
 
     /** The process with exactly this identity, if it is alive. */
-    Optional<NodeProcess> find(ProcessIdentity identity) {
+    public Optional<Status> find(ProcessIdentity identity) {
         return lookup(identity.pid())
                 .filter(stat -> stat.identity().equals(identity) && stat.isAlive())
                 .flatMap(stat -> hasProcFs()
-                        ? Optional.of(new NodeProcess(identity.pid(), stat.isPaused(), residentBytes(identity)))
+                        ? Optional.of(new Status(identity.pid(), stat.isPaused(), residentBytes(identity)))
                         : queryPs(identity.pid()));
     }
 
     /** Java knows neither whether a process is paused or a zombie, nor its memory. */
-    private static Optional<NodeProcess> queryPs(long pid) {
-        var command = ShellCommand.of("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid));
-        var fields = new LocalShell(Duration.ofSeconds(10))
-                .run(command)
-                .out()
-                .strip()
-                .split(" +", -1);
+    private static Optional<Status> queryPs(long pid) {
+        if (HostSystem.isWindows()) { // it has neither state
+            return Optional.of(new Status(pid, false, 0));
+        }
+        String[] fields;
+        try {
+            fields = HostQuery.run("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid))
+                    .split(" +", -1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return fields.length < 2 || fields[0].startsWith("Z")
                 ? Optional.empty()
-                : Optional.of(new NodeProcess(pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
+                : Optional.of(new Status(pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
     }
 
     /**
@@ -60,12 +65,15 @@ final class ProcessTable {
      * starting JVM briefly changes its working directory, so its log file is checked too. True if
      * the OS does not expose either.
      */
-    boolean runsIn(long pid, Path folder, Path log) {
+    public boolean runsIn(long pid, Path folder, Path log) {
+        if (!hasProcFs()) { // isSameFile throws for a missing file on Java 25, but returns false on later versions
+            return true;
+        }
         var process = proc.resolve(String.valueOf(pid));
         try {
             return Files.isSameFile(process.resolve("cwd"), folder)
                     || (Files.exists(log) && Files.isSameFile(process.resolve("fd/1"), log));
-        } catch (IOException _) { // another user's process, or not Linux
+        } catch (IOException _) { // another user's process
             return true;
         }
     }

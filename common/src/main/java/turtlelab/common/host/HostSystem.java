@@ -1,0 +1,40 @@
+package turtlelab.common.host;
+
+import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
+
+/** The operating system of the host. Every Unix other than macOS is treated as Linux. */
+public enum HostSystem {
+    LINUX,
+    MAC,
+    WINDOWS;
+
+    private static final HostSystem CURRENT = named(System.getProperty("os.name", ""));
+
+    public static HostSystem current() {
+        return CURRENT;
+    }
+
+    public static boolean isWindows() {
+        return CURRENT == WINDOWS;
+    }
+
+    private static HostSystem named(String name) {
+        if (name.startsWith("Windows")) {
+            return WINDOWS;
+        }
+        return name.startsWith("Mac") ? MAC : LINUX;
+    }
+
+    /** The input of a child process that must read nothing. */
+    public static Redirect emptyInput() {
+        return Redirect.from(Redirect.DISCARD.file());
+    }
+
+    /** The flags that every JVM of labctl needs on this host. The launcher's file windows-flags explains them. */
+    public static List<String> jvmFlags() {
+        return isWindows()
+                ? List.of("-Djdk.lang.Process.allowAmbiguousCommands=false", "-Dline.separator=\n")
+                : List.of();
+    }
+}
