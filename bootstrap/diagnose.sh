@@ -63,7 +63,7 @@ explain_memory() {
     if [ -n "$kills" ] || matches "$failure" \
         'oom-kill|insufficient memory for the Java|Could not reserve enough space'; then
         twice=$(awk '/^MemTotal:/ { print (int($2 / 1048576) + 1) * 2048 }' /proc/meminfo)
-        fix "the machine ran out of memory: run \`LAB_MEMORY=${twice:-2048} vagrant reload\`," \
+        fix "the machine ran out of memory: run \`vagrant reload\` with the variable LAB_MEMORY=${twice:-2048}," \
             "or choose a larger instance type in a cloud"
     elif matches "$failure" 'java\.lang\.OutOfMemoryError'; then
         fix "turtled ran out of heap: raise TURTLED_HEAP in the machine's /etc/default/turtled," \

@@ -25,7 +25,7 @@ module TurtleLab
 
     # What a user can do if it cannot be downloaded.
     def alternatives
-      others = ["LAB_BOX=almalinux/10 vagrant up"]
+      others = [HostShell.with_variable("LAB_BOX", "almalinux/10")]
       others = [] if name.start_with?("almalinux/")
       others << "copy the box from another computer: vagrant box add --name #{name} FILE"
       others << "name another source in lab.yaml: box: { url: URL } (a .box file or a catalog)"

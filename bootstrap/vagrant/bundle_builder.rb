@@ -5,10 +5,11 @@ require "zlib"
 module TurtleLab
   # Provides the archive of programs that machines install (see packaging/bundle). A folder from
   # `labctl init` has it ready. A checkout builds it: on the host, or in one machine where
-  # the host is Windows or has no JDK 25.
+  # the host is Windows or has no JDK 25. For Windows, that machine also builds the host's labctl.
   class BundleBuilder
     NAME = "turtlelab.tar.gz".freeze
     BUILT = "packaging/target/bundle/#{NAME}".freeze
+    WINDOWS_JAR = "features/target/turtlelab-test.jar".freeze
     BESIDE_MODULES = %w[.mvn LICENSE README.md Vagrantfile bootstrap docs labs mvnw
                         pom.xml].freeze
     BUILD_TIMEOUT = 3600
@@ -25,7 +26,7 @@ module TurtleLab
 
     def built_in_guest?
       return false unless checkout?
-      return true if Vagrant::Util::Platform.windows?
+      return true if HostShell.windows?
 
       !system("sh", path("labctl/bin/find-java"), "javac", out: File::NULL, err: File::NULL)
     end
@@ -56,15 +57,44 @@ module TurtleLab
           tar -C source --touch -xzf source.tar.gz
           timeout #{BUILD_TIMEOUT} source/packaging/bundle --portable
         SCRIPT
-        guest.download("source/#{BUILT}", "#{file}.new")
-        File.rename("#{file}.new", file)
+        build_for_windows(guest) if HostShell.windows?
+        download(guest, BUILT)
       end
+    end
+
+    def host_has_labctl?
+      !HostShell.windows? || File.exist?(path(WINDOWS_JAR))
+    end
+
+    def report_advice
+      host_has_labctl? ? " For a bug report: `labctl doctor --report`." : ""
     end
 
     private
 
+    def build_for_windows(guest)
+      guest.run("build labctl for this host", <<~SCRIPT)
+        cd #{GuestShell::FOLDER}
+        export MAVEN_OPTS=-Xmx400m
+        umask 022
+        timeout #{BUILD_TIMEOUT} source/labctl/launcher/build features
+      SCRIPT
+      download(guest, WINDOWS_JAR)
+    end
+
+    def download(guest, name)
+      FileUtils.mkdir_p(File.dirname(path(name)))
+      guest.download("source/#{name}", path("#{name}.new"))
+      File.rename(path("#{name}.new"), path(name))
+    rescue Errno::EACCES
+      raise LabError, "#{name} cannot be replaced. Windows forbids that while labctl or its " \
+                      "fault daemon runs: end their java.exe, and repeat the command."
+    end
+
     def current?
-      File.exist?(file) && sources.none? { |name| File.mtime(path(name)) > File.mtime(file) }
+      return false unless File.exist?(file) && host_has_labctl?
+
+      sources.none? { |name| File.mtime(path(name)) > File.mtime(file) }
     end
 
     def path(name)

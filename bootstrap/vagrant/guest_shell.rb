@@ -24,7 +24,7 @@ module TurtleLab
       raise LabError, <<~TEXT
         #{@machine.name}: could not #{task}; its output is above.
         #{diagnose}The machine is not ready. Repeat the command to continue, or remove the
-        machines: `vagrant destroy`. For a bug report: `labctl doctor --report`.
+        machines: `vagrant destroy`.#{BundleBuilder.new(@machine.env.root_path.to_s).report_advice}
       TEXT
     end
 

@@ -16,6 +16,7 @@ module TurtleLab
 
     def run
       check_no_other_lab
+      check_line_ends
       check_variables
       return if @machine.id
 
@@ -37,6 +38,13 @@ module TurtleLab
       raise LabError, "This folder already has a lab with the driver #{@lab.recorded_driver}. " \
                       "Remove it and its data with `labctl down`, or use another folder: " \
                       "`labctl init --driver vagrant` prepares one."
+    end
+
+    def check_line_ends
+      return unless File.binread(File.expand_path("../provision.sh", __dir__)).include?("\r\n")
+
+      raise LabError, "The scripts in this folder have CRLF line ends, which the machines cannot " \
+                      "run. Get a new copy with `git clone`, which keeps their line ends."
     end
 
     def check_variables

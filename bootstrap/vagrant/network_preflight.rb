@@ -73,7 +73,7 @@ module TurtleLab
     def fix
       free = CANDIDATES.find { |prefix| overlapping(prefix).empty? } || "172.30.0"
       first = @lab.recorded? || @lab.machines? ? "`labctl down` and then " : ""
-      "Choose another network: #{first}`LAB_NET=#{free} vagrant up`."
+      "Choose another network: #{first}`#{HostShell.with_variable("LAB_NET", free)}`."
     end
   end
 end

@@ -16,6 +16,7 @@ module TurtleLab
         upload_scripts
         install_fault_tools
         install_programs if @guest.succeeds?("[ ! -x /usr/bin/turtled ] || [ -e #{INSTALLED} ]")
+        provide_labctl if HostShell.windows?
         configure_node
       end
     end
@@ -64,9 +65,19 @@ module TurtleLab
         sh #{FOLDER}/provision.sh #{node.values_at("vm", "name").shelljoin}
         rm -rf #{FOLDER}
       SCRIPT
-      return unless Vagrant::Util::Platform.windows?
+      machine.ui.detail(windows_advice) if HostShell.windows?
+    end
 
-      machine.ui.detail("On Windows run `vagrant provision --provision-with start` instead.")
+    # The host needs its labctl even if the box came with the programs.
+    def provide_labctl
+      bundle = BundleBuilder.new(@lab.root)
+      bundle.build_in_guest(@guest, machine.ui) if bundle.built_in_guest?
+    end
+
+    def windows_advice
+      return "On Windows, labctl is .\\labctl\\bin\\labctl." if BundleBuilder.new(@lab.root).host_has_labctl?
+
+      "On Windows run `vagrant provision --provision-with start` instead."
     end
   end
 end

@@ -76,7 +76,7 @@ module TurtleLab
       return if Gem::Version.new(version[/\d+\.\d+/]) >= Gem::Version.new("7.1")
 
       yield "VirtualBox #{version} may not boot #{@box.release} on this CPU. If the boot hangs, " \
-            "run `vagrant destroy` and `LAB_BOX=centos/stream9 vagrant up`."
+            "run `vagrant destroy` and `#{HostShell.with_variable("LAB_BOX", "centos/stream9")}`."
     end
   end
 end

@@ -5,9 +5,6 @@ module TurtleLab
     REGISTRY_FIX = "Vagrant's public registry of boxes closes at the end of 2026. Use " \
                    "centos/stream10 or almalinux/10, or name the box's own source in lab.yaml: " \
                    "box: { url: URL } (a .box file or a catalog).".freeze
-    BOOT_FIX = "The guest did not boot or cannot be reached. A release 10 needs an x86-64-v3 " \
-               "CPU, which some hypervisors hide: run `vagrant destroy`, then " \
-               "`LAB_BOX=centos/stream9 vagrant up`.".freeze
     FIXES = {
       /VERR_VMX_IN_VMX_ROOT_MODE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_intel`.",
       /VERR_SVM_IN_USE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_amd`.",
@@ -18,7 +15,11 @@ module TurtleLab
         "There is no hardware virtualization: enable it in the firmware. Without it, libvirt " \
         "works slowly after `export LAB_ACCELERATION=none`.",
       /Network is already in use|conflicts with/ =>
-        "The lab's network is in use on this host: choose another, as `LAB_NET=192.168.57`.",
+        "The lab's network is in use on this host: choose another, as in " \
+        "`#{HostShell.with_variable("LAB_NET", "192.168.57")}`.",
+      %r{custom subnet/mask values are not supported} =>
+        "VMware Fusion cannot give a private network the lab's addresses: run `vagrant destroy`, " \
+        "then `vagrant up --provider virtualbox`.",
       /libvirt-sock|virtqemud-sock|polkit/ =>
         "Start libvirtd, join the group libvirt (`sudo usermod -aG libvirt $USER`), and log in " \
         "again."
@@ -48,9 +49,20 @@ module TurtleLab
       when Vagrant::Errors::DownloaderError, Vagrant::Errors::BoxMetadataDownloadError,
            Vagrant::Errors::BoxUnpackageFailure, Vagrant::Errors::BoxChecksumMismatch
         download_fix(machine)
-      when Vagrant::Errors::VMBootTimeout, Vagrant::Errors::VMBootBadState then BOOT_FIX
+      when Vagrant::Errors::VMBootTimeout, Vagrant::Errors::VMBootBadState then boot_fix(machine)
       else FIXES.find { |pattern, _| error.message.match?(pattern) }&.last
       end
+    end
+
+    def boot_fix(machine)
+      failure = "The guest did not boot or cannot be reached."
+      if BoxSelector.new(LabConfig.new(machine.env.root_path.to_s)).arm?
+        return "#{failure} Its console in the provider's window shows why. Update the provider, " \
+               "and run `vagrant reload`."
+      end
+
+      "#{failure} A release 10 needs an x86-64-v3 CPU, which some hypervisors hide: run " \
+        "`vagrant destroy`, then `#{HostShell.with_variable("LAB_BOX", "centos/stream9")}`."
     end
 
     def download_fix(machine)
@@ -66,7 +78,7 @@ module TurtleLab
       return unless machine.data_dir.join("id").exist?
 
       "#{machine.name} exists but is not ready: `vagrant up` continues, `vagrant destroy` " \
-        "removes it. For a bug report: `labctl doctor --report`."
+        "removes it.#{BundleBuilder.new(machine.env.root_path.to_s).report_advice}"
     end
   end
 end
