@@ -80,6 +80,13 @@ class VagrantUpTest < Minitest::Test
     assert_refused(/no box for virtualbox on amd64.*Packer/m, up)
   end
 
+  def test_a_copy_with_crlf_line_ends_is_refused_before_any_download
+    Dir.glob(path("lab/**/{Vagrantfile,*.rb,*.sh,*.yaml}")).each do |file|
+      File.write(file, File.read(file).gsub("\n", "\r\n"))
+    end
+    assert_refused(/CRLF line ends.*git clone/m, up)
+  end
+
   def test_a_missing_box_is_reported_with_its_url
     assert_refused(%r{https://#{CENTOS}.*404.*LAB_BOX=almalinux/10}m, up)
   end

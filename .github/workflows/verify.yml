@@ -62,7 +62,7 @@ jobs:
 
   macos:
     runs-on: macos-15
-    timeout-minutes: 40
+    timeout-minutes: 70
     steps:
       - uses: actions/checkout@v6
         with:
@@ -72,15 +72,40 @@ jobs:
           TURTLE_JDK_DOWNLOAD=yes labctl/launcher/download-jdk "$RUNNER_TEMP/jdk"
           homes=("$RUNNER_TEMP"/jdk/*/Contents/Home)
           echo "JAVA_HOME=${homes[0]}" >>"$GITHUB_ENV"
-      - name: Add the nodes' loopback addresses
-        run: for host in 2 3 4; do sudo ifconfig lo0 alias "127.0.0.$host"; done
       - run: /bin/bash .ci/local-lab
         timeout-minutes: 30
+      - run: ./mvnw -B -ntp verify
+        timeout-minutes: 35
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
           name: logs-macos
           path: |
+            **/target/*-reports
             target/local-lab/logs
             packaging/target/bundle/*.log
           retention-days: 14
+
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Download a JDK as the launcher does
+        shell: powershell
+        env:
+          TURTLE_JDK_DOWNLOAD: "yes"
+        run: |
+          labctl\launcher\download-jdk.ps1 "$env:RUNNER_TEMP\jdk"
+          Add-Content $env:GITHUB_ENV "JAVA_HOME=$((Get-Item $env:RUNNER_TEMP\jdk\*).FullName)"
+      - name: Build, and run the host's unit tests
+        run: .\mvnw.cmd -B -ntp package -pl features -am "-Dtest=turtlelab/common/host/*Test"
+      - run: .ci\windows-launcher.ps1
+        shell: powershell
+      - run: .ci\windows-launcher.ps1
+      - run: labctl\bin\labctl version
+        shell: cmd
+      - run: choco install vagrant --yes --no-progress --ignore-package-exit-codes
+      - run: '& "$env:ProgramFiles\Vagrant\bin\vagrant.exe" validate --ignore-provider'

@@ -40,12 +40,15 @@ rem Sets turtle_java. A JDK that the user has chosen comes first, then an instal
 set turtle_java=
 for %%h in ("%TURTLE_JAVA_HOME%" "%JAVA_HOME%") do call :try_java "%%~h"
 for %%j in (java.exe) do if not "%%~$PATH:j"=="" call :try_java "%%~$PATH:j\..\.."
-for %%v in (25 "") do for %%f in ("Eclipse Adoptium" Java Microsoft Zulu "Amazon Corretto") do call :search "%ProgramFiles%\%%~f" %%v
-for %%f in ("%turtle_cache%" "%USERPROFILE%\.jdks") do call :search "%%~f" ""
+for %%v in (25 "") do for %%k in ("Eclipse Adoptium" Java Microsoft Zulu "Amazon Corretto") do call :search "%ProgramFiles%\%%~k" %%v
+for %%k in ("%turtle_cache%" "%USERPROFILE%\.jdks") do call :search "%%~k" ""
 exit /b
 
 :search
-for /d %%h in ("%~1\*%~2*") do call :try_java "%%~h"
+if not exist "%~1" exit /b
+pushd "%~1"
+for /d %%h in (*%~2*) do call :try_java "%~1\%%h"
+popd
 exit /b
 
 :try_java
