@@ -1,13 +1,13 @@
-title: A rolling upgrade
-goal: You can upgrade etcd by one minor version without losing the quorum.
+title: A rolling upgrade, and back
+goal: You can upgrade etcd from 3.5 to 3.6, and downgrade it again, without losing the quorum.
 track: Operate etcd
-minutes: 10
-needs: [etcd-upgrade]
+minutes: 15
+needs: [etcd-downgrade]
 after: backup
 start:
   engine: etcd
   nodes: 3
-  settings: { enable-v2: false, pre-vote: true }
+  settings: { pre-vote: true }
   leader: turtle1
   keys: { greeting: hello }
 steps:
@@ -56,7 +56,29 @@ steps:
       - etcdctl --endpoints {endpoints} endpoint status -w table
     wrong:
       - labctl restart turtle3 --binary {newer-etcd}
+  - name: back
+    predict:
+      ask: The cluster version is now the new one. Can a member simply start with the old program?
+      answers: ["yes", "no"]
+      right: "no"
+      because: The old program refuses a cluster of a later version. `downgrade enable` lowers that version first.
+    check:
+      - now: { version: "{older-version}", amount: 3, healthy: 3 }
+        else: All three members should run etcd {older-version} again, and be healthy.
+      - never: { running: at most 1 }
+        else: Two members were down together, so the cluster lost its quorum.
+    hints: ["Enable the downgrade before you restart a member."]
+    solve:
+      - labctl ctl downgrade enable {older-version}
+      - labctl restart --binary "{older-etcd}"
+    alternative:
+      - labctl ctl downgrade validate {older-version}
+      - labctl ctl downgrade enable {older-version}
+      - labctl restart turtle2 --binary {older-etcd}
+      - labctl restart turtle1 turtle3 --binary {older-etcd}
+    wrong:
+      - fails: labctl restart --binary {older-etcd}
 why: >-
-  Upgrade one member at a time, and one minor version at a time. Once the cluster version has risen, the
-  old binary refuses the data. The way back is then your snapshot, or a rolling downgrade as etcd's manual
-  describes it: from 3.5 to 3.4.32 or later, and from 3.6 on with `etcdctl downgrade`.
+  Change one member at a time, and one minor version at a time. Before 3.6, turn the v2 API off. Once the
+  cluster version has risen, the way back is `downgrade enable` and another rolling restart, which keeps
+  all writes. Your snapshot is the last resort, since it lacks what was written after it.

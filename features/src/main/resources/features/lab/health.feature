@@ -7,7 +7,7 @@ Feature: Health checks
     Scenario: All turtles are up
       Given a healthy lab of 3 turtles
       Then within 10 seconds every turtle is healthy
-      And within 10 seconds the v2 health check reports "cluster is healthy"
+      And within 10 seconds the health check reports "cluster is healthy"
 
   Rule: One failed member of three does not affect the others
 
@@ -16,7 +16,7 @@ Feature: Health checks
       When turtle2 is killed
       Then within 10 seconds turtle1 is healthy
       And within 10 seconds turtle3 is healthy
-      And within 10 seconds the v2 health check reports "cluster is degraded"
+      And within 10 seconds the health check reports "cluster is degraded"
 
   Rule: Without a quorum no member reports itself healthy
 
@@ -24,7 +24,7 @@ Feature: Health checks
       Given a healthy lab of 3 turtles
       When turtle2 and turtle3 are killed
       Then within 10 seconds turtle1 is unhealthy
-      And within 10 seconds the v2 health check reports "cluster is unhealthy"
+      And within 10 seconds the health check reports "cluster is unhealthy"
 
   Rule: The cluster recovers by itself once the quorum is back
 
@@ -33,4 +33,12 @@ Feature: Health checks
       And turtle2 and turtle3 are killed
       When the lab is healed
       Then within 10 seconds every turtle is healthy
+      And within 10 seconds the health check reports "cluster is healthy"
+
+  Rule: The health check of the v2 API agrees, where there is one
+
+    Scenario: cluster-health notices a killed turtle
+      Given a healthy lab of 3 turtles
       And within 10 seconds the v2 health check reports "cluster is healthy"
+      When turtle2 is killed
+      Then within 10 seconds the v2 health check reports "cluster is degraded"

@@ -15,7 +15,7 @@ import turtlelab.common.fixture.RealComponents;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.labctl.client.NodeClient;
 
-/** Labs of real etcd 3.5. With v2 off it stands in for 3.6, which is not packaged. */
+/** Labs of real etcd 3.5. {@link EtcdUpgradeIT} has the later versions. */
 @Tag(LongTags.ETCD_35)
 class EtcdVersionsIT {
     private final Path programs = RealComponents.etcd35();

@@ -1,15 +1,20 @@
 package turtlelab.features;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,9 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.StdStreams;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.features.fixture.CommandLineLab;
+import turtlelab.labctl.tools.Platform;
+import turtlelab.labctl.tools.ToolCache;
+import turtlelab.labctl.tools.ToolInstaller;
+import turtlelab.labctl.tools.ToolVersion;
 
 /** Tests {@code labctl tools} against a mirror on loopback. */
 class ToolsIT {
@@ -104,6 +114,65 @@ class ToolsIT {
                 .doesNotContain("downloading");
     }
 
+    /** The files that each version's release script packs. */
+    @ParameterizedTest
+    @CsvSource({
+        "3.4.45, etcd etcdctl, ln -s docs.md",
+        "3.5.30, etcd etcdctl etcdutl, touch",
+        "3.6.13, etcd etcdctl etcdutl, touch",
+        "3.7.1, etcd etcdctl etcdutl, touch"
+    })
+    void onlyTheProgramsOfAReleaseAreInstalled(String version, String programs, String makeReadme) throws Exception {
+        lab.script("""
+            version=%s archive=%s
+            top=${archive/.tar.gz}
+            mkdir -p mirror/v$version $top/Documentation/dev-guide && cd $top
+            for name in %s; do
+                printf '#!/bin/sh\\necho etcd Version: %%s\\n' $version >$name && chmod +x $name
+                touch README-$name.md
+            done
+            mv README-etcd.md README.md && touch READMEv2-etcdctl.md Documentation/docs.md
+            %s Documentation/README.md
+            cd ../mirror/v$version && tar -C ../.. -czf $archive $top && sha256sum $archive >SHA256SUMS
+            """.formatted(version, ARCHIVE.replace("3.5.30", version), programs, makeReadme));
+
+        lab.succeed("tools install --yes etcd@" + version.substring(0, 3));
+
+        assertThat(folder.resolve("cache/turtlelab/tools/etcd-" + version)
+                        .toFile()
+                        .list())
+                .containsExactlyInAnyOrder(programs.split(" ", -1));
+    }
+
+    @Test
+    void aReleaseForAnotherPlatformIsKeptApartAndNotRun() throws Exception {
+        publish("echo false >>etcd", "");
+        lab.script("cd mirror/v3.5.30 && mv *.gz etcd-v3.5.30-linux-s390x.tar.gz && sha256sum *.gz >SHA256SUMS");
+        var environment = Map.of("XDG_CACHE_HOME", folder.toString(), ToolInstaller.CONSENT, "yes");
+        var silent = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        var installer = new ToolInstaller(
+                environment,
+                new StdStreams(InputStream.nullInputStream(), silent, silent),
+                new Platform("linux", "s390x"));
+
+        assertThat(installer.install(
+                        ToolVersion.parse("etcd@3.5.30"),
+                        folder.resolve("mirror").toString()))
+                .isTrue();
+        assertThat(folder.resolve("turtlelab/tools/linux-s390x/etcd-3.5.30/etcd"))
+                .exists();
+        assertThat(ToolCache.of(environment).list()).isEmpty();
+    }
+
+    @Test
+    void removingTheReleaseOfALabWarns() throws Exception {
+        publish("", "");
+        lab.succeed("tools install etcd --from " + folder.resolve("mirror").toUri());
+        assertThat(lab.run("up 1 --engine etcd@3.5 --relay none").output()).contains("died right after its start");
+
+        assertThat(lab.succeed("tools remove etcd")).contains("warning: the lab in", "runs etcd@3.5.30");
+    }
+
     @Test
     void aBadDownloadLeavesNothing() throws Exception {
         publish("", "");
@@ -121,9 +190,10 @@ class ToolsIT {
             delimiter = '|',
             value = {
                 "touch evil | -P --transform s,evil,../../../evil, | paths outside its folder",
-                "ln -s /tmp link | '' | it has links",
+                "ln -s etcd etcdctl | '' | its etcdctl is a link",
+                "mv etcd other | '' | it has no etcd",
                 "sed -i s/5.30/5.3/ etcd | '' | it is not etcd-3.5.30",
-                "chmod -x etcd | '' | does not run on this system"
+                "echo false >>etcd | '' | does not run on this system"
             })
     void aBadArchiveLeavesNothing(String change, String tarOptions, String message) throws Exception {
         publish(change, tarOptions);

@@ -117,6 +117,11 @@ public final class GatewayCluster {
         return NodeStatus.of(call("/v3/maintenance/status", Map.of()));
     }
 
+    /** The problems that the first member that responds knows of: a missing leader, and the alarms of all members. */
+    public List<String> statusErrors() throws IOException, GatewayException {
+        return Json.texts(call("/v3/maintenance/status", Map.of()).path("errors"));
+    }
+
     /** Makes the leader, which must be the first URL's member, hand over to this voter. */
     public void transferLeadership(long id) throws IOException, GatewayException {
         send("/v3/maintenance/transfer-leadership", Map.of("targetID", Long.toUnsignedString(id)), false);

@@ -22,7 +22,7 @@ public final class GatewayException extends Exception {
     }
 
     /** Whether a learner rejected a request that only voters serve. */
-    boolean isFromLearner() {
+    public boolean isFromLearner() {
         return String.valueOf(getMessage()).contains("not supported for learner");
     }
 

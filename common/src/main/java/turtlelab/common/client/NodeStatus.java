@@ -41,6 +41,7 @@ public record NodeStatus(
     static NodeStatus of(JsonNode json) {
         var header = json.path("header");
         var errors = Json.texts(json.path("errors"));
+        // etcd 3.7 separates the fields by one or two spaces.
         var ownAlarm =
                 "memberID:%s alarm:CORRUPT".formatted(header.path("member_id").asText());
         return new NodeStatus(
@@ -52,7 +53,7 @@ public record NodeStatus(
                 unsigned(header.path("revision")),
                 json.path("isLearner").asBoolean(),
                 json.path("version").asText(),
-                errors.stream().anyMatch(it -> it.startsWith(ownAlarm)),
+                errors.stream().anyMatch(it -> it.replaceAll(" +", " ").startsWith(ownAlarm)),
                 errors.stream().anyMatch(it -> it.contains("alarm:NOSPACE")),
                 unsigned(header.path("cluster_id")));
     }

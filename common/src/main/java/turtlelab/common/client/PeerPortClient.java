@@ -51,6 +51,16 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
         return reply.clusterId();
     }
 
+    /** Whether the cluster is being downgraded; empty if the member cannot tell. */
+    public Optional<Boolean> isDowngrading() {
+        try {
+            var reply = SimpleHttp.send(SimpleHttp.Request.get(url + "/downgrade/enabled"), timeout, tls);
+            return reply.status() == 200 ? Optional.of(reply.body().strip().equals("true")) : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Throws if the peer port does not respond successfully. */
     public void probe() throws IOException {
         var reply = SimpleHttp.send(SimpleHttp.Request.get(url + "/raft/probing"), timeout, tls);

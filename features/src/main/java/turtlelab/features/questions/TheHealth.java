@@ -7,6 +7,7 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.base.Waits;
+import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.provider.LabProvider;
 
@@ -26,6 +27,22 @@ public final class TheHealth {
         return report.isHealthy() && Waits.get(probe::probeRoles).split().isPresent()
                 ? NodeHealth.UNHEALTHY
                 : report.health();
+    }
+
+    /** The verdict on the whole cluster, in the words of {@code etcdctl cluster-health}. */
+    public static Question<String> ofCluster() {
+        return Question.about("the health of the cluster").answeredBy(TheHealth::summarize);
+    }
+
+    private static String summarize(Actor actor) {
+        var status = Waits.get(RunTheLab.as(actor).lab()::probe);
+        if (status.isHealthy()) {
+            return "cluster is healthy";
+        }
+        var voters = status.members().stream().filter(MemberReport::isVoter).toList();
+        long healthy =
+                voters.stream().filter(it -> it.health() == NodeHealth.HEALTHY).count();
+        return status.split().isEmpty() && healthy > voters.size() / 2 ? "cluster is degraded" : "cluster is unhealthy";
     }
 
     /** The nodes and other members that are not healthy, and whether they form separate clusters. */

@@ -90,14 +90,24 @@ public final class LabSteps {
         Expect.that(theOperator(), Question.about("the log").answeredBy(_ -> log), containsString(text));
     }
 
-    @StepDoc(order = 10, value = "The last line of `etcdctl cluster-health`, such as \"cluster is degraded\".")
+    @StepDoc(
+            order = 10,
+            value =
+                    "\"cluster is healthy\", \"cluster is degraded\" or, without a healthy quorum, \"cluster is unhealthy\".")
+    @Then("within {limit} the health check reports {string}")
+    public void theHealthCheckReports(Duration limit, String summary) {
+        Expect.within(limit, theOperator(), TheHealth.ofCluster(), is(summary));
+    }
+
+    @StepDoc(order = 11, value = "The same by `etcdctl cluster-health`. It is skipped in a lab without the v2 API.")
     @Then("within {limit} the v2 health check reports {string}")
     @And("within {limit} labctl says {string}")
-    public void theHealthCheckReports(Duration limit, String summary) {
+    public void theV2HealthCheckReports(Duration limit, String summary) {
+        V2Steps.skipWithoutV2();
         Expect.within(limit, theOperator(), TheHealthSummary.ofLabctl(), is(summary));
     }
 
-    @StepDoc(order = 11, value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
+    @StepDoc(order = 12, value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
     @When("{duration} pass(es)")
     @When("I wait {duration}")
     public void timePasses(Duration length) throws InterruptedException {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.base.Skip;
 import turtlelab.features.base.Waits;
 import turtlelab.features.questions.TheV2Key;
 import turtlelab.features.tasks.V2Tasks;
@@ -68,6 +69,7 @@ public final class V2Steps {
     @When("{client} watches the v2 key {string} at {turtle}")
     @And("{client} begins to wait for {string} at {turtle}")
     public void watches(Actor client, String key, NodeSpec turtle) {
+        skipWithoutV2();
         client.attemptsTo(V2Tasks.await(key, turtle));
     }
 
@@ -75,6 +77,7 @@ public final class V2Steps {
     @When("{client} asks {turtle} for the last change of the v2 key {string}")
     @And("{client} asks {turtle} for the change of {string} that was missed")
     public void asksForTheLastChange(Actor client, NodeSpec turtle, String key) {
+        skipWithoutV2();
         client.attemptsTo(V2Tasks.askForTheLastChange(key, turtle));
     }
 
@@ -96,6 +99,7 @@ public final class V2Steps {
     @Then("within {limit} {client} finds no v2 key {string} at {turtle}")
     @And("within {limit} {client} finds no {string} at {turtle}")
     public void findsNothing(Duration limit, Actor client, String key, NodeSpec turtle) {
+        skipWithoutV2();
         Expect.within(limit, client, TheV2Key.exists(key, turtle), is(false));
     }
 
@@ -103,11 +107,20 @@ public final class V2Steps {
     @Then("{client} lists {string} in the v2 directory {string} at {turtle}")
     @And("{client} lists {string} in {string} at {turtle}")
     public void lists(Actor client, String values, String directory, NodeSpec turtle) {
+        skipWithoutV2();
         Expect.that(client, TheV2Key.listing(directory, turtle), is(values));
     }
 
     private static void write(Actor client, Performable task) {
+        skipWithoutV2();
         theLab().changeForGood("writing v2 keys");
         client.attemptsTo(task);
+    }
+
+    static void skipWithoutV2() {
+        var reason = theLab().live().engine().explainMissingV2();
+        if (reason.isPresent()) {
+            throw Skip.because(reason.get());
+        }
     }
 }

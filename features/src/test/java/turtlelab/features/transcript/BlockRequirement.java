@@ -40,7 +40,7 @@ enum BlockRequirement {
             case ROOT -> Drivers.unmetRequirement(NetnsDriver.NAME, environment);
             case ETCD -> HostTools.findMissing(environment, "etcd");
             case PATRONI -> HostTools.findMissing(environment, "patroni");
-            case DOCKER, MACHINES, MAVEN, RELEASES ->
+            case DOCKER, MACHINES, MAVEN, RELEASES, UPGRADE ->
                 List.of(System.getProperty(OPT_IN_PROPERTY, "").split("\\W+")).contains(toString())
                         ? Optional.empty()
                         : Optional.of("played only with -D%s=%s".formatted(OPT_IN_PROPERTY, this));

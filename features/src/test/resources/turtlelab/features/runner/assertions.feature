@@ -158,6 +158,11 @@ Rule: One node is enough
     * within 100 ms turtle1 is healthy
 
   Scenario: A wrong health report
+    * within 20 seconds the health check reports "cluster is healthy"
+    * turtle1 is killed
+    * within 100 ms the health check reports "cluster is healthy"
+
+  Scenario: A wrong v2 health report
     * within 20 seconds the v2 health check reports "cluster is healthy"
     * within 100 ms the v2 health check reports "cluster is degraded"
 

@@ -14,6 +14,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.flag.Pflags;
 import turtlelab.etcdctl.format.AsciiTable;
 import turtlelab.etcdctl.http.LightJson;
+import turtlelab.etcdctl.v3.V3Flags;
 import turtlelab.etcdctl.v3.V3Subcommand;
 
 /** The entry point of the etcdutl-compatible tool, which works on files. */
@@ -31,14 +32,17 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
             FlagSpec.number("rev", "up to this revision"),
             FlagSpec.text("write-out", "the format").or('w'));
 
+    private static final int BAD_ARGUMENTS = 128;
+
     private EtcdutlMain() {}
 
     /** Runs one command line; returns the exit code. */
     public static int run(List<String> args, CtlContext context) {
         var words = V3Subcommand.complete(CommandLocator.of(args));
         var out = context.streams().out();
-        if (String.join(" ", words).matches("(?s)snapshot (status|restore)( .*)?")) { // without the variables of a
-            // cluster
+        if (String.join(" ", words).matches("(?s)snapshot (status|restore)( .*)?")) {
+            warnOfClientFlags(args, context);
+            // The variables of a cluster are left out.
             return EtcdctlMain.run(
                     args,
                     new CtlContext(
@@ -48,6 +52,12 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
                             MemberAddGuard.NONE,
                             context.snapshotRunner(),
                             TlsFiles.NONE));
+        }
+        if (String.join(" ", words).matches("(?s)snapshot save( .*)?")) {
+            context.streams()
+                    .err()
+                    .println("Error: a snapshot is saved from a running member: use `etcdctl snapshot save`");
+            return BAD_ARGUMENTS;
         }
         try {
             switch (words.isEmpty() || args.contains("--help") || args.contains("-h") ? "help" : words.getFirst()) {
@@ -69,6 +79,21 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
         } catch (CtlException e) {
             context.streams().err().println(e.text());
             return e.exitCode();
+        }
+    }
+
+    private static void warnOfClientFlags(List<String> args, CtlContext context) {
+        var given = args.stream()
+                .takeWhile(it -> !it.equals("--"))
+                .map(it -> it.split("=", 2)[0])
+                .toList();
+        for (var flag : V3Flags.GLOBAL) {
+            if (!flag.name().equals("write-out") && given.contains("--" + flag.name())) {
+                context.streams()
+                        .err()
+                        .println("Warning: etcdutl 3.5 does not accept `--%s`: it works on files"
+                                .formatted(flag.name()));
+            }
         }
     }
 

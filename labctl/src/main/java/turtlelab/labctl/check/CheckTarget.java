@@ -26,6 +26,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabDescription;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.setting.EtcdFeature;
 
 /**
  * The cluster to check.
@@ -112,7 +113,7 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
         var given = lab.spec().settings().variables(node.name()).get("ETCD_PRE_VOTE");
         return lab.engine()
                 .etcd(node)
-                .map(it -> given == null ? it.preVotesByDefault() : given.equals("true"))
+                .map(it -> given == null ? it.has(EtcdFeature.PRE_VOTE_BY_DEFAULT) : given.equals("true"))
                 .orElse(true);
     }
 

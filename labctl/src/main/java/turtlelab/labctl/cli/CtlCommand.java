@@ -18,6 +18,7 @@ import turtlelab.etcdctl.EtcdctlMain;
 import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.etcdctl.flag.CtlException;
+import turtlelab.etcdctl.flag.GlobalFlags;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.v3.V3Subcommand;
 import turtlelab.labctl.cert.CertSubject;
@@ -43,7 +44,7 @@ import turtlelab.labctl.provider.LabProvider;
                     + " and refuses if another program answers there.",
             "In a TLS lab it presents root's certificate, unless another is given.",
             "`snapshot save` then uses its leader.",
-            "A seat overrides ETCDCTL_ENDPOINTS.",
+            "A flag overrides its variable, and a seat overrides ETCDCTL_ENDPOINTS.",
             "Timeouts are longer while `labctl time` slows the lab.",
             "`member add` consults the quorum guard first, since a new voter counts before it runs:"
                     + " it exits with 2 (1 for the v2 command) if the new member could cause quorum loss."
@@ -87,6 +88,11 @@ final class CtlCommand {
             env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
         }
         var line = parse(args, env);
+        line.ifPresent(it -> it.flags().values().keySet().forEach(flag -> env.remove(GlobalFlags.variable(flag))));
+        if (EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE)
+                && env.getOrDefault(ENDPOINTS, "").contains(",")) {
+            LabFinder.findIn(session).ifPresent(it -> env.remove(ENDPOINTS, it.endpoints())); // as `labctl env` sets it
+        }
         boolean namesEndpoints = line.filter(it -> ENDPOINT_FLAGS.stream().anyMatch(it.flags()::has))
                 .isPresent();
         if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints) {

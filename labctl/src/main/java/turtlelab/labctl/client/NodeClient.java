@@ -22,11 +22,13 @@ import turtlelab.common.client.RemoteMember;
 import turtlelab.common.host.UserShell;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.TlsErrors;
+import turtlelab.labctl.setting.EtcdFeature;
 
 /** A client of one node that returns failures as messages for the user. Thread-safe. */
 public final class NodeClient {
 
     private static final int OK = 200;
+    private static final String NOT_HEALTHY = "it says it is not healthy: ";
 
     private final GatewayCluster gateway;
     private final BooleanSupplier isDisplaced;
@@ -76,6 +78,14 @@ public final class NodeClient {
         return attempt(() -> getJson("/version").path("etcdcluster").asText());
     }
 
+    /** The version of its data files, which follows the cluster's. Before etcd 3.6 it is the cluster's. */
+    public NodeResult<String> storageVersion() {
+        return attempt(() -> {
+            var version = getJson("/version");
+            return version.path("storage").asText(version.path("etcdcluster").asText());
+        });
+    }
+
     /** Such as {@code turtled 0.2.0} or {@code etcd 3.5.30}. */
     public NodeResult<String> engineVersion() {
         return attempt(() -> {
@@ -91,25 +101,38 @@ public final class NodeClient {
         return gateway;
     }
 
-    /**
-     * Why the node cannot serve a linearizable read, according to {@code /health}; empty if it can.
-     */
+    /** Why the node cannot serve a linearizable read; empty if it can. */
     public NodeResult<String> healthError() {
-        return healthError("");
+        return healthError(false);
     }
 
     /**
      * The health error, ignoring NOSPACE: a full node still serves reads and takes part in Raft.
      */
     public NodeResult<String> healthErrorIgnoringSpace() {
-        return healthError("?exclude=NOSPACE");
+        return healthError(true);
     }
 
-    private NodeResult<String> healthError(String query) {
+    private NodeResult<String> healthError(boolean ignoresSpace) {
         return attempt(() -> {
-            var body = get("/health" + query).body();
-            return Json.read(body).path("health").asBoolean(false) ? "" : "it says it is not healthy: " + body.strip();
+            var version = Json.read(get("/version").body());
+            if (version.has("turtled")
+                    || !EtcdFeature.V2_API.isIn(version.path("etcdserver").asText())) {
+                return askHealthEndpoint(ignoresSpace);
+            }
+            try {
+                var problem = new V3HealthCheck(anonymous()).findProblem(ignoresSpace);
+                return problem.isEmpty() ? "" : NOT_HEALTHY + problem;
+            } catch (GatewayException e) {
+                // With authentication on, only /health tells the alarms without a login.
+                return e.isDenied() ? askHealthEndpoint(ignoresSpace) : explain(e);
+            }
         });
+    }
+
+    private String askHealthEndpoint(boolean ignoresSpace) throws IOException {
+        var body = get(ignoresSpace ? "/health?exclude=NOSPACE" : "/health").body();
+        return Json.read(body).path("health").asBoolean(false) ? "" : NOT_HEALTHY + body.strip();
     }
 
     /** Succeeds only if the node can serve a linearizable read. */

@@ -15,6 +15,8 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.cert.NodeCertificates;
+import turtlelab.labctl.setting.EtcdFeature;
+import turtlelab.labctl.tools.Platform;
 
 /**
  * A real etcd program.
@@ -23,6 +25,14 @@ import turtlelab.labctl.cert.NodeCertificates;
  */
 public record EtcdBinary(Path path, String version, int minor) {
     private static final Pattern VERSION = Pattern.compile("etcd Version: (\\S+)");
+    /** The variables of a plain lab, which need no check and so cost a start no time. */
+    private static final Pattern IN_EVERY_VERSION =
+            Pattern.compile("ETCD_(NAME|DATA_DIR|UNSUPPORTED_ARCH|INITIAL_CLUSTER(_TOKEN|_STATE)?"
+                    + "|(LISTEN_PEER|LISTEN_CLIENT|INITIAL_ADVERTISE_PEER|ADVERTISE_CLIENT)_URLS)");
+
+    /** Without it, etcd 3.4 exits at once on arm64. */
+    private static final Map<String, String> ALLOW_ARM64 = Map.of("ETCD_UNSUPPORTED_ARCH", "arm64");
+
     private static final Shell SHELL = new LocalShell(Duration.ofSeconds(30));
 
     /**
@@ -34,7 +44,7 @@ public record EtcdBinary(Path path, String version, int minor) {
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
             throw LabException.invalid(path + " is not a program: name an etcd with --binary");
         }
-        var found = VERSION.matcher(run(path, List.of()).out());
+        var found = VERSION.matcher(run(SHELL, path.toString(), List.of()).out());
         if (!found.find()) {
             throw LabException.invalid(path + " --version reports no etcd version: name an etcd with --binary");
         }
@@ -43,15 +53,16 @@ public record EtcdBinary(Path path, String version, int minor) {
             throw LabException.invalid(
                     "%s is etcd %s, and labs support 3.4 to 3.7: name another with --binary".formatted(path, version));
         }
+        return of(path, version);
+    }
+
+    /** A program whose version is known without running it. */
+    static EtcdBinary of(Path path, String version) {
         return new EtcdBinary(path, version, version.charAt(2) - '0');
     }
 
-    public boolean hasV2Api() {
-        return minor < 6;
-    }
-
-    public boolean preVotesByDefault() {
-        return minor >= 5;
+    public boolean has(EtcdFeature feature) {
+        return feature.isIn(version);
     }
 
     /**
@@ -60,7 +71,14 @@ public record EtcdBinary(Path path, String version, int minor) {
      * @throws LabException naming the first flag that it rejects
      */
     public void checkFlags(Map<String, String> variables) {
+        checkFlags(variables, SHELL, path.toString());
+    }
+
+    /** The same with a copy of the program on a machine. */
+    void checkFlags(Map<String, String> variables, Shell shell, String program) {
         var flags = variables.entrySet().stream()
+                .filter(it -> it.getKey().startsWith("ETCD_")
+                        && !IN_EVERY_VERSION.matcher(it.getKey()).matches())
                 .map(it -> "--"
                         + it.getKey()
                                 .substring("ETCD_".length())
@@ -70,26 +88,31 @@ public record EtcdBinary(Path path, String version, int minor) {
                         + it.getValue())
                 .filter(it -> !it.equals("--enable-v2=false"))
                 .toList();
-        var output = run(path, flags);
+        if (flags.isEmpty()) {
+            return;
+        }
+        var output = run(shell, program, flags);
         if (!output.succeeded()) {
             throw LabException.invalid(
                     "etcd %s rejects a setting: %s. `%s --help` lists its flags; `--set FLAG=` removes one"
-                            .formatted(version, output.err().lines().findFirst().orElse(""), path));
+                            .formatted(version, output.err().lines().findFirst().orElse(""), program));
         }
     }
 
     /** The environment that starts it with a node's settings. */
     Map<String, String> environment(NodeConf conf) {
-        var all = new HashMap<>(conf.forEtcd().settings());
-        if (!hasV2Api()) {
-            all.remove("ETCD_ENABLE_V2");
+        var all = new HashMap<>(conf.settings());
+        if (!has(EtcdFeature.ARM64) && Platform.ofHost().arch().equals("arm64")) {
+            all.putAll(ALLOW_ARM64);
         }
+
         all.replaceAll((name, value) -> name.endsWith("_CRL_FILE") ? NodeCertificates.derCrl(value) : value);
         return all;
     }
 
-    private static ShellOutput run(Path path, List<String> flags) {
-        return SHELL.run(ShellCommand.of(Stream.concat(Stream.of(path.toString(), "--version"), flags.stream())
-                .toList()));
+    private static ShellOutput run(Shell shell, String program, List<String> flags) {
+        var args =
+                Stream.concat(Stream.of(program, "--version"), flags.stream()).toList();
+        return shell.run(ShellCommand.of(args).with(ALLOW_ARM64));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -20,6 +21,7 @@ import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.EndpointOwner;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.AddNodeAction;
@@ -32,6 +34,7 @@ import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.action.UpgradeAction;
 import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabDiagnosis;
@@ -153,6 +156,22 @@ public final class LabProvider {
     /** Starts one node as a cluster of its own, after permanent quorum loss. */
     public void forceNewCluster(List<NodeSpec> nodes) throws InterruptedException {
         new ForceNewCluster(lab, progress, timeout).run(nodes);
+    }
+
+    /** Checks that these nodes can run after a change of programs or settings, and turns v2 off if they need that. */
+    public void prepareRestart(List<NodeSpec> nodes, UnaryOperator<LabSpec> change, boolean force)
+            throws InterruptedException {
+        new UpgradeAction(lab, progress, timeout, force).prepare(nodes, change);
+    }
+
+    /** These nodes in the order of a rolling restart. */
+    public List<NodeSpec> orderForRestart(List<NodeSpec> nodes) throws InterruptedException {
+        return new UpgradeAction(lab, progress, timeout, false).order(nodes);
+    }
+
+    /** Waits until a cluster whose nodes all run one version of etcd has changed to that version. */
+    public void awaitClusterVersion() throws InterruptedException {
+        new UpgradeAction(lab, progress, timeout, false).finish();
     }
 
     /** Stops these nodes gracefully. */

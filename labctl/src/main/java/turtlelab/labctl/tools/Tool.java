@@ -39,21 +39,17 @@ public enum Tool {
         return releases;
     }
 
-    /**
-     * The files of a release.
-     *
-     * @param os {@code linux} or {@code darwin}
-     * @param arch as Go names it
-     */
-    List<ReleaseFile> files(String version, String os, String arch) {
+    /** The files of a release; throws {@link LabException} if it has none for the platform. */
+    List<ReleaseFile> files(String version, Platform platform) {
+        platform.requireBuild(new ToolVersion(this, version));
+        var os = platform.os();
+        var arch = platform.arch();
         if (this == ETCD) {
             var archive = "v%1$s/etcd-v%1$s-%2$s-%3$s.%4$s"
                     .formatted(version, os, arch, os.equals("linux") ? "tar.gz" : "zip");
             return List.of(new ReleaseFile(archive, "v" + version + "/SHA256SUMS"));
         }
-        if (!os.equals("linux")) {
-            throw LabException.invalid("kube-apiserver is released for Linux only: use a Linux machine");
-        }
+
         return KUBERNETES_PROGRAMS.stream()
                 .map(it -> "v%s/bin/linux/%s/%s".formatted(version, arch, it))
                 .map(it -> new ReleaseFile(it, it + ".sha256"))

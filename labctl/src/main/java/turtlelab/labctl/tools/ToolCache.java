@@ -25,6 +25,11 @@ public record ToolCache(Path path) {
                 (chosen.startsWith("/") ? Path.of(chosen) : Path.of(home, ".cache")).resolve("turtlelab/tools"));
     }
 
+    /** The cache of the releases for this platform. Those that the host cannot run are kept apart. */
+    public ToolCache forPlatform(Platform platform) {
+        return platform.isHost() ? this : new ToolCache(path.resolve(platform.toString()));
+    }
+
     /** The installed releases, the newest of each tool first. */
     public List<ToolVersion> list() {
         var installed = new ArrayList<ToolVersion>();

@@ -2,6 +2,7 @@ package turtlelab.labctl.tools;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import turtlelab.drivers.exec.ShellCommand;
 /**
  * An installer of releases, by the scripts that also download the JDK. They ask, and show progress.
  */
-public record ToolInstaller(Map<String, String> environment, StdStreams streams) {
+public record ToolInstaller(Map<String, String> environment, StdStreams streams, Platform platform) {
     public static final String CONSENT = "TURTLE_TOOLS_DOWNLOAD";
 
     private static final String MIRROR = "TURTLE_TOOLS_MIRROR";
@@ -33,12 +34,14 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
      * @throws LabException if it fails, which leaves nothing installed
      */
     public boolean install(ToolVersion release, String from) throws InterruptedException {
-        var files = release.tool()
-                .files(release.version(), os(System.getProperty("os.name")), arch(System.getProperty("os.arch")));
+        var files = release.tool().files(release.version(), platform);
         var source = from.isEmpty() ? environment.getOrDefault(MIRROR, "") : from;
         var args = new ArrayList<>(List.of(
-                ToolCache.of(environment).folder(release).toString(),
+                ToolCache.of(environment).forPlatform(platform).folder(release).toString(),
                 release.tool().program()));
+        if (!platform.isHost()) {
+            args.addFirst("--foreign");
+        }
         for (var file : files) {
             args.addAll(locate(release.tool(), file, source));
         }
@@ -57,9 +60,12 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
             var base = (source.isEmpty() ? tool.releaseUrl() : source).replaceFirst("/+$", "") + "/";
             return List.of(base + file.path(), base + file.checksums());
         }
-        var local = Path.of(source);
+        var local = source.startsWith("file:") ? pathOf(source) : Path.of(source);
         if (!Files.isDirectory(local) && (tool != Tool.ETCD || !Files.exists(local))) {
             throw LabException.invalid("%s is neither a URL, a folder nor etcd's archive".formatted(source));
+        }
+        if (Files.exists(local.resolve(file.path()))) { // a copy of the mirror
+            local = local.resolve(file.path());
         }
         var found =
                 (Files.isDirectory(local) ? local.resolve(Path.of(file.path()).getFileName()) : local).toAbsolutePath();
@@ -91,25 +97,12 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams)
         }
     }
 
-    static String os(String name) {
-        return switch (name) {
-            case "Linux" -> "linux";
-            case "Mac OS X" -> "darwin";
-            default -> throw unsupported(name);
-        };
-    }
-
-    static String arch(String name) {
-        return switch (name) {
-            case "amd64", "x86_64" -> "amd64";
-            case "aarch64" -> "arm64";
-            case "ppc64le", "s390x" -> name;
-            default -> throw unsupported(name);
-        };
-    }
-
-    private static LabException unsupported(String platform) {
-        return LabException.invalid(
-                "there is no release for %s: build the program, and put it on the PATH".formatted(platform));
+    private static Path pathOf(String url) {
+        try {
+            return Path.of(URI.create(url.replace(" ", "%20").replaceFirst("^file://localhost/", "file:///")));
+        } catch (IllegalArgumentException _) {
+            throw LabException.invalid(
+                    "%s names no file of this machine: write file:///PATH, or only the path".formatted(url));
+        }
     }
 }

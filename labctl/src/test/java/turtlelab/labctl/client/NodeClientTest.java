@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
@@ -111,6 +113,63 @@ class NodeClientTest {
         assertThat(reason(client(Duration.ofMillis(200)).health()))
                 .contains("no answer")
                 .contains("within 0.2 s");
+    }
+
+    private void stubEtcd35(String error) {
+        stub("/version", 200, "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
+        stub("/v3/maintenance/status", 200, "{\"leader\":\"10\",\"errors\":[\"%s\"]}".formatted(error));
+        stub("/health", 503, "a v2 request was written to the log");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 200, '', ''",
+        "'', 400, etcdserver: user name is empty, ''",
+        "'', 503, etcdserver: request timed out, RANGE ERROR: etcdserver: request timed out",
+        "etcdserver: no leader, 200, '', RAFT NO LEADER",
+        "memberID:7 alarm:NOSPACE, 200, '', ALARM NOSPACE",
+        "memberID:7 alarm:CORRUPT, 200, '', ALARM CORRUPT"
+    })
+    void anEtcdWithV2IsJudgedByV3Requests(String statusError, int readStatus, String readError, String problem) {
+        stubEtcd35(statusError);
+        stub("/v3/kv/range", readStatus, "{\"message\":\"%s\"}".formatted(readError));
+
+        assertThat(client.healthError().orThrow())
+                .isEqualTo(problem.isEmpty() ? "" : "it says it is not healthy: " + problem);
+        assertThat(client.healthErrorIgnoringSpace().orThrow().isEmpty()).isEqualTo(problem.matches("|.*NOSPACE"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "0, false"})
+    void itsLearnerIsHealthyWhileItIsConnectedToTheLeader(int connected, boolean isHealthy) {
+        stubEtcd35("");
+        stub("/v3/kv/range", 503, "{\"message\":\"etcdserver: rpc not supported for learner\"}");
+        stub("/metrics", 200, "etcd_network_active_peers{Local=\"b\",Remote=\"a\"} " + connected + "\n");
+
+        assertThat(client.healthError().orThrow().isEmpty()).isEqualTo(isHealthy);
+    }
+
+    /** Recorded from these versions. The spaces in the alarm differ between builds of 3.7. */
+    @ParameterizedTest
+    @CsvSource({"3.6.13, 3.6.0, ' alarm:CORRUPT '", "3.7.1, 3.7.0, ' alarm:CORRUPT'", "3.7.1, 3.7.0, '  alarm:CORRUPT'"
+    })
+    void theResponsesOfCurrentReleasesAreRead(String server, String storage, String alarm) {
+        stub(
+                "/version",
+                200,
+                "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\",\"storage\":\"%s\"}"
+                        .formatted(server, storage, storage));
+        stub("/health", 503, "{\"health\":\"false\",\"reason\":\"ALARM CORRUPT\"}");
+        stub("/v3/maintenance/status", 200, """
+            {"header":{"cluster_id":"14841639068965178418", "member_id":"10276657743932975437", "revision":"3",
+            "raft_term":"2"}, "version":"%s", "dbSize":"20480", "leader":"10276657743932975437", "raftIndex":"7",
+            "raftTerm":"2", "raftAppliedIndex":"7", "errors":["memberID:10276657743932975437%s"],
+            "dbSizeInUse":"16384", "storageVersion":"%s", "dbSizeQuota":"2147483648", "downgradeInfo":{}}
+            """.formatted(server, alarm, storage));
+
+        assertThat(client.status().orThrow()).matches(NodeStatus::isLeader).matches(NodeStatus::isCorrupt);
+        assertThat(reason(client.health())).endsWith("\"ALARM CORRUPT\"}");
+        assertThat(client.storageVersion().orThrow()).isEqualTo(storage);
     }
 
     private static String reason(NodeResult<?> result) {

@@ -13,7 +13,11 @@ public enum LessonRequirement {
     /** kube-apiserver and kubectl. */
     KUBERNETES("kubernetes"),
     /** Two consecutive minor versions of etcd. */
-    ETCD_UPGRADE("etcd-upgrade");
+    ETCD_UPGRADE("etcd-upgrade"),
+    /** etcd 3.5 and 3.6, the first pair with a rolling downgrade. */
+    ETCD_DOWNGRADE("etcd-downgrade"),
+    /** The v2 API. */
+    V2("v2");
 
     private final String spelling;
 

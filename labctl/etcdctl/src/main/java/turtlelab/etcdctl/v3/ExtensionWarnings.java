@@ -15,9 +15,10 @@ final class ExtensionWarnings {
 
     private ExtensionWarnings() {}
 
-    static List<String> of(V3Subcommand command, ParsedFlags flags) {
+    /** labctl itself advises {@code labctl ctl downgrade}, so only the plain etcdctl warns of that. */
+    static List<String> of(V3Subcommand command, ParsedFlags flags, boolean isLabctl) {
         var used = new ArrayList<String>();
-        if (command.words().startsWith("downgrade ")) {
+        if (command.words().startsWith("downgrade ") && !isLabctl) {
             used.add(command.words());
         }
         if (command == V3Subcommand.AUTH_STATUS

@@ -78,7 +78,7 @@ public final class V3Program {
         if (flags.isOn(GlobalFlags.DEBUG)) {
             printSettings(flags);
         }
-        ExtensionWarnings.of(command, flags).forEach(streams.err()::println);
+        ExtensionWarnings.of(command, flags, !guard.equals(MemberAddGuard.NONE)).forEach(streams.err()::println);
         if (runOffline(command, flags)) {
             return;
         }

@@ -45,9 +45,9 @@ class V3ConnectionsTest {
     void aFlagThatEtcdctl35LacksGetsAWarning() {
         var parser = new Pflags(V3Subcommand.GET.flags());
 
-        assertThat(ExtensionWarnings.of(V3Subcommand.GET, parser.parse(List.of("--min-mod-rev=2"))))
+        assertThat(ExtensionWarnings.of(V3Subcommand.GET, parser.parse(List.of("--min-mod-rev=2")), false))
                 .containsExactly("Warning: etcdctl 3.5 does not accept `get --min-mod-rev`");
-        assertThat(ExtensionWarnings.of(V3Subcommand.GET, parser.parse(List.of("--rev=2"))))
+        assertThat(ExtensionWarnings.of(V3Subcommand.GET, parser.parse(List.of("--rev=2")), false))
                 .isEmpty();
     }
 }

@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.lab.kube.KubeFlags;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolVersion;
@@ -59,7 +60,13 @@ final class KubeUpCommand implements Callable<Integer> {
         var _ = new ToolOffer(options.session())
                 .offer(new ToolVersion(Tool.KUBERNETES, "")); // else the start says what is missing
         try (var progress = options.session().progress("`labctl kube up` continues, `labctl kube down` removes it.")) {
-            kube.start(new KubeControlPlane.Options(port, controllers, flags, timeout.limit(lab)), progress);
+            kube.start(
+                    new KubeControlPlane.Options(
+                            port,
+                            controllers,
+                            KubeFlags.resolvePaths(flags, options.session().folder()),
+                            timeout.limit(lab)),
+                    progress);
         }
         var out = options.session().streams().out();
         if (json) {

@@ -9,9 +9,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.render.ExitCodes;
@@ -62,18 +64,26 @@ public final class ConfigCommand implements Callable<Integer> {
         var out = options.session().streams().out();
         for (var node : nodes) {
             out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
-            out.print(text(conf(lab, node, existing)));
+            out.print(text(lab.engine(), conf(lab, node, existing)));
         }
         return ExitCodes.OK;
     }
 
-    private String text(NodeConf conf) {
+    private String text(LabEngine engine, NodeConf conf) {
         return switch (format) {
             case null -> conf.render();
-            case ENV -> conf.forEtcd().render();
-            case YAML -> SettingsFormatter.yaml(conf.forEtcd().settings());
-            case FLAGS -> SettingsFormatter.flags(conf.forEtcd().settings());
+            case ENV -> withDefaults(engine, conf).render();
+            case YAML -> SettingsFormatter.yaml(withDefaults(engine, conf).settings());
+            case FLAGS -> SettingsFormatter.flags(withDefaults(engine, conf).settings());
         };
+    }
+
+    private static NodeConf withDefaults(LabEngine engine, NodeConf conf) {
+        try {
+            return engine.withDefaults(conf);
+        } catch (LabException _) {
+            return conf.forEtcd(); // the lab's etcd is not installed here, so its version is unknown
+        }
     }
 
     private static NodeConf conf(LiveLab lab, NodeSpec node, Optional<LiveLab> existing) {

@@ -2,19 +2,15 @@ package turtlelab.labctl.cli.lifecycle;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.SetOptions;
-import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
-import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -24,7 +20,8 @@ import turtlelab.labctl.render.ProgressReporter;
         header = "Stop nodes gracefully, then start them again from their data.",
         description = "Returns when they are healthy; the timeout applies to stopping and starting separately."
                 + " Settings from --set persist, for all nodes or for the named ones. With --binary or a version in"
-                + " --engine it is a rolling upgrade: one node at a time, the leader last.",
+                + " --engine it is a rolling upgrade: one node at a time, the leader last."
+                + " On the way to etcd 3.6 it first turns the v2 API off.",
         footer = {
             "%nExamples:",
             "  labctl restart",
@@ -56,37 +53,25 @@ public final class RestartCommand extends NodeLifecycleCommand {
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
         new LabPreflight(lab).checkIdle(nodes); // never stop a node that could not start again
         var wanted = binary.applyTo(set.withSettings(lab.spec(), nodes), nodes, session());
-        check(lab.withSpec(wanted).engine(), nodes, progress);
+        var provider = new LabProvider(lab, progress, limit);
+        provider.prepareRestart(nodes, it -> binary.applyTo(set.withSettings(it, nodes), nodes, session()), force);
         SetOptions.warnings(wanted, session().environment()).forEach(progress::note);
         var done = new ArrayList<NodeSpec>();
         var before = lab.spec();
-        for (var batch : binary.isGiven() ? oneByOne(lab, nodes) : List.of(nodes)) {
+        var batches = binary.isGiven()
+                ? provider.orderForRestart(nodes).stream().map(List::of).toList()
+                : List.of(nodes);
+        for (var batch : batches) {
             done.addAll(batch);
             var next = binary.applyTo(set.withSettings(before, done), done, session());
             if (set.isGiven() || binary.isGiven()) {
                 lab.reconfigure(next);
             }
-            var provider = new LabProvider(lab, progress, limit);
             provider.stop(batch);
             provider.start(batch);
         }
-    }
-
-    private void check(LabEngine engine, List<NodeSpec> nodes, ProgressReporter progress) {
-        engine.checkSettings(nodes);
-        var obstacle = engine.upgradeObstacle(nodes);
-        if (obstacle.isPresent() && !force) {
-            throw LabException.refused(obstacle.get() + ". Nothing was stopped; --force tries it anyway");
+        if (binary.isGiven()) {
+            provider.awaitClusterVersion();
         }
-        obstacle.ifPresent(it -> progress.note("warning: " + it));
-    }
-
-    /** Nodes that are down come first, so that the quorum holds. */
-    private static List<List<NodeSpec>> oneByOne(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
-        return LabProvider.of(lab).probe(nodes).reports().stream()
-                .filter(it -> nodes.contains(it.node()))
-                .sorted(Comparator.comparing(NodeReport::knowsALeader).thenComparing(NodeReport::isLeader))
-                .map(it -> List.of(it.node()))
-                .toList();
     }
 }

@@ -180,6 +180,13 @@ public final class UpCommand implements Callable<Integer> {
         return status;
     }
 
+    private static String describeV2(LiveLab lab) {
+        return lab.spec().engine() == Engine.ETCD
+                        && lab.engine().explainMissingV2().isEmpty()
+                ? "Unlike etcd's default, v2 is on, so there is no /livez or /readyz: --set enable-v2=false turns it off.\n"
+                : "";
+    }
+
     private static String welcome(LiveLab lab, LabStatus status) {
 
         var members = status.memberNodes().stream().map(it -> it.node().name()).toList();
@@ -206,7 +213,7 @@ public final class UpCommand implements Callable<Integer> {
                 lab.spec().engine(),
                 leader,
                 lab.endpoints(),
-                StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
+                StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status) + describeV2(lab),
                 remarks,
                 lab.spec().tls()
                         ? "All ports require a certificate of this lab: see `labctl certs show`."

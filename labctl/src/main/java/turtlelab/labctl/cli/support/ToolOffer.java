@@ -5,6 +5,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.tools.Platform;
 import turtlelab.labctl.tools.ToolInstaller;
 import turtlelab.labctl.tools.ToolVersion;
 
@@ -14,7 +15,8 @@ public record ToolOffer(CliSession session) {
     public boolean offer(ToolVersion tool) {
         try {
             return session.context().programLocator().find(tool).isPresent()
-                    || new ToolInstaller(session.environment(), session.streams()).install(tool.toRelease(), "");
+                    || new ToolInstaller(session.environment(), session.streams(), Platform.ofHost())
+                            .install(tool.toRelease(), "");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli.tools;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -13,8 +14,11 @@ import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
+import turtlelab.labctl.tools.Platform;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolCache;
 import turtlelab.labctl.tools.ToolInstaller;
@@ -90,23 +94,27 @@ public final class ToolsCommand implements Callable<Integer> {
                             defaultValue = "",
                             description = "A mirror, etcd's archive, or a folder with the release's files.")
                     String from,
+            @Option(names = "--for-machines", description = "Install the build for Vagrant's Linux machines.")
+                    boolean forMachines,
             @Option(names = "--yes", description = "Do not ask first.") boolean yes)
             throws InterruptedException {
-        boolean isLocal = !from.isEmpty() && !from.contains("://");
+        boolean isLocal = !from.isEmpty() && !from.contains("://") && !from.startsWith("file:");
         var environment = new HashMap<>(run.session().environment());
-        if (yes || isLocal) {
+        if (yes || isLocal || from.startsWith("file:")) {
             environment.put(ToolInstaller.CONSENT, "yes");
         }
-        var installer = new ToolInstaller(environment, run.session().streams());
+        var platform = forMachines ? Platform.ofGuests() : Platform.ofHost();
+        var cache = cache().forPlatform(platform);
+        var installer = new ToolInstaller(environment, run.session().streams(), platform);
         for (var release :
                 names.stream().map(it -> ToolVersion.parse(it).toRelease()).toList()) {
-            if (!cache().list().contains(release)
+            if (!cache.list().contains(release)
                     && !installer.install(
                             release,
                             isLocal ? run.session().folder().resolve(from).toString() : from)) {
                 throw LabException.refused("%s was not downloaded: answer y, or pass --yes".formatted(release));
             }
-            run.print(cache().folder(release).toString());
+            run.print(cache.folder(release).toString());
         }
         return ExitCodes.OK;
     }
@@ -118,16 +126,48 @@ public final class ToolsCommand implements Callable<Integer> {
     int remove(@Parameters(arity = "1..*", paramLabel = "TOOL", description = TOOL) List<String> names)
             throws IOException {
         for (var wanted : names.stream().map(ToolVersion::parse).toList()) {
-            var found = cache().find(wanted);
-            if (found.isEmpty()) {
-                run.print(wanted + " is not installed.");
+            var removed = new LinkedHashSet<ToolVersion>();
+            for (var cache : List.of(cache(), cache().forPlatform(Platform.ofGuests()))) {
+                for (var release : cache.find(wanted)) {
+                    warnOfLabs(release, cache);
+                    cache.remove(release);
+                    removed.add(release);
+                }
             }
-            for (var release : found) {
-                cache().remove(release);
-                run.print("Removed " + release + ".");
+            removed.forEach(it -> run.print("Removed " + it + "."));
+            if (removed.isEmpty()) {
+                run.print(wanted + " is not installed.");
             }
         }
         return ExitCodes.OK;
+    }
+
+    private void warnOfLabs(ToolVersion release, ToolCache cache) {
+        for (var entry : run.session().registry().labs()) {
+            var lab = entry.descriptor();
+            if (entry.user().equals(System.getProperty("user.name")) && runsFrom(lab.folder(), cache.folder(release))) {
+                run.session()
+                        .streams()
+                        .err()
+                        .printf(
+                                "warning: the lab in %s runs %s: `labctl tools install %s` before its next start%n",
+                                lab.home(), release, release);
+            }
+        }
+    }
+
+    private boolean runsFrom(LabFolder folder, Path programs) {
+        try {
+            var spec = folder.recorded();
+            if (spec.isEmpty()) {
+                return false;
+            }
+            var driver = run.session().drivers().open(spec.get().driver(), folder.path());
+            var lab = new LiveLab(spec.get(), folder, driver, run.session().context());
+            return lab.engine().programs().stream().anyMatch(it -> it.path().startsWith(programs));
+        } catch (LabException _) {
+            return false; // that lab cannot start anyway
+        }
     }
 
     private ToolCache cache() {

@@ -1,14 +1,11 @@
 package turtlelab.labctl.lab.action;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -30,21 +27,11 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
         }
         checkNoneRuns();
         var node = nodes.getFirst();
-        var original = lab.conf(node);
-        var forced = new LinkedHashMap<>(original.settings());
-        forced.put(FLAG, "true");
+
         new LabPreflight(lab).checkIdle(nodes);
         progress.note("all other members are removed from the cluster, and keys that %s lacks are lost"
                 .formatted(node.name()));
-        write(node, new NodeConf(forced));
-        try (var _ = CtrlCHandler.interruptsThisThread(() -> {})) {
-            try {
-                lab.launch(node);
-                new HealthWaiter(lab, progress, timeout).await(nodes);
-            } finally {
-                write(node, original);
-            }
-        }
+        new OneTimeSetting(FLAG, "true").start(lab, node, new HealthWaiter(lab, progress, timeout));
     }
 
     private void checkNoneRuns() {
@@ -56,9 +43,5 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
             throw LabException.refused("a new cluster is forced only while no node runs: `labctl stop %s` first"
                     .formatted(String.join(" ", running)));
         }
-    }
-
-    private void write(NodeSpec node, NodeConf conf) {
-        lab.driver().shell(node).write(lab.driver().location(node).conf(), conf.render());
     }
 }

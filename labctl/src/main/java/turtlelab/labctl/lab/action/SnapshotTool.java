@@ -16,6 +16,7 @@ import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.setting.EtcdFeature;
 
 /** A wrapper around the engine's own tools for checking and restoring a snapshot. */
 record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
@@ -46,7 +47,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
         var all = new ArrayList<>(flags);
         all.add("--skip-hash-check=" + !hasChecksum());
         if (bumpedRevisions > 0) {
-            if (program().endsWith("etcdctl")) {
+            if (program().endsWith("etcdctl") || !lab.engine().has(EtcdFeature.REVISION_BUMP)) {
                 throw failure("--bump-revision needs the etcdutl of etcd 3.5.10 or later");
             }
             all.addAll(List.of("--bump-revision=" + bumpedRevisions, "--mark-compacted"));

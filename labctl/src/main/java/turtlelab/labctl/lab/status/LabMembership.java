@@ -45,7 +45,8 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
                 lab, source, lab.client(source).call(GatewayCluster::members).orThrow());
     }
 
-    private static PeerPortClient port(LiveLab lab, NodeSpec node) {
+    /** A client of the node's peer port. */
+    public static PeerPortClient port(LiveLab lab, NodeSpec node) {
         var url = lab.spec()
                 .url(lab.driver().endpoint(node, lab.spec().portsOf(node).peer()));
         return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));

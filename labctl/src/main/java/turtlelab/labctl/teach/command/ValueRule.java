@@ -125,9 +125,7 @@ enum ValueRule {
                         () -> scope.checkCertificate(value),
                         "'%s' is not a certificate of your lab: they are in %s".formatted(value, scope.certs()));
             case BINARY ->
-                require(
-                        !value.isEmpty() && value.equals(scope.newerEtcd()),
-                        what + " can only be the etcd that the lesson names");
+                require(scope.binaries().contains(value), what + " can only be the etcd that the lesson names");
             case SETTING -> checkSetting(what, value);
             case NAME -> require(!value.contains("/"), what + " takes a name here, and no path");
             case HOST -> checkHost(value, scope);

@@ -126,7 +126,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
                 addresses::contains,
                 scratch().toString(),
                 host.folder().certificates().toString(),
-                programs.newerEtcd().map(it -> it.path().toString()).orElse(""));
+                programs.upgrade().stream().map(it -> it.path().toString()).toList());
     }
 
     /** The program to start; empty if labctl runs the command itself. */

@@ -17,6 +17,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.setting.EtcdFeature;
 import turtlelab.labctl.tools.ToolVersion;
 
 /** The programs that a lesson uses on this machine. */
@@ -30,6 +31,9 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 && !lesson.isIncident()
                 && locator.onPath("etcd").isEmpty()) {
             return Optional.of("there is no etcd on the PATH: pass --engine etcd@3.5, or --engine turtled");
+        }
+        if (usesV2Discovery() && !has(EtcdFeature.V2_DISCOVERY)) {
+            return Optional.of("this etcd no longer has --discovery: pass --engine etcd@3.6, or --engine turtled");
         }
         return lesson.needs().stream()
                 .sorted()
@@ -60,10 +64,9 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         if (lacks(LessonRequirement.KUBERNETES)) {
             names.add("kubernetes");
         }
-        if (lacks(LessonRequirement.ETCD_UPGRADE)) {
-            names.add("etcd@3.4");
-        }
-        if (lacks(LessonRequirement.ETCD_UPGRADE) || lacks(LessonRequirement.REVISION_BUMP)) {
+        if (lacks(LessonRequirement.ETCD_UPGRADE) || lacks(LessonRequirement.ETCD_DOWNGRADE)) {
+            names.addAll(List.of("etcd@3.5", "etcd@3.6"));
+        } else if (lacks(LessonRequirement.REVISION_BUMP)) {
             names.add("etcd@3.5");
         }
         return names.stream().map(ToolVersion::parse).toList();
@@ -92,7 +95,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             case KUBERNETES ->
                 Stream.of("kube-apiserver", "kubectl")
                         .allMatch(it -> locator.onPath(it).isPresent());
-            case ETCD_UPGRADE -> !upgrade().isEmpty();
+            case ETCD_UPGRADE, ETCD_DOWNGRADE -> !upgrade().isEmpty();
+            case V2 -> has(EtcdFeature.V2_API);
         };
     }
 
@@ -104,8 +108,24 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or --engine turtled";
             case KUBERNETES -> "it needs kube-apiserver and kubectl: run `labctl tools install kubernetes`";
             case ETCD_UPGRADE ->
-                "it needs two consecutive minor versions of etcd: run `labctl tools install etcd@3.4 etcd@3.5`";
+                "it needs two consecutive minor versions of etcd: run `labctl tools install etcd@3.5 etcd@3.6`";
+            case ETCD_DOWNGRADE -> "it needs etcd 3.5 and 3.6: run `labctl tools install etcd@3.5 etcd@3.6`";
+            case V2 -> "this etcd no longer has the v2 API: pass --engine etcd@3.5, or --engine turtled";
         };
+    }
+
+    private boolean changesVersion() {
+        return lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)
+                || lesson.needs().contains(LessonRequirement.ETCD_DOWNGRADE);
+    }
+
+    private boolean usesV2Discovery() {
+        return lesson.setups().flatMap(it -> it.waiting().stream()).anyMatch(it -> it.containsKey("discovery"));
+    }
+
+    /** Whether the nodes' program has the feature. One that is not installed is reported elsewhere. */
+    private boolean has(EtcdFeature feature) {
+        return !runsEtcd() || etcd().map(it -> locator.inspect(it).has(feature)).orElse(true);
     }
 
     private boolean runsEtcd() {
@@ -114,7 +134,7 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
 
     /** The etcd that nodes begin with. */
     Optional<Path> etcd() {
-        if (lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {
+        if (changesVersion()) {
             return upgrade().stream().map(EtcdBinary::path).findFirst();
         }
         var named = target.choice().binary().map(ToolVersion::parse);
@@ -157,19 +177,24 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     }
 
     /** An etcd and its next minor version; empty if the lesson needs none or one is missing. */
-    private List<EtcdBinary> upgrade() {
-        if (!lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {
+    List<EtcdBinary> upgrade() {
+        if (!changesVersion()) {
             return List.of();
         }
         var all = locator.allOnPath("etcd").map(locator::inspect).toList();
-        return all.stream()
-                .flatMap(old ->
-                        all.stream().filter(it -> it.minor() == old.minor() + 1).map(it -> List.of(old, it)))
-                .findFirst()
-                .orElse(List.of());
+        boolean goesBack = lesson.needs().contains(LessonRequirement.ETCD_DOWNGRADE);
+        for (var older : all) {
+            for (var newer : all) {
+                boolean suits = !goesBack || (older.has(EtcdFeature.V2_API) && newer.has(EtcdFeature.DOWNGRADE));
+                if (suits && newer.minor() == older.minor() + 1) {
+                    return List.of(older, newer);
+                }
+            }
+        }
+        return List.of();
     }
 
-    Optional<EtcdBinary> newerEtcd() {
+    private Optional<EtcdBinary> newerEtcd() {
         return upgrade().stream().skip(1).findFirst();
     }
 
@@ -197,9 +222,13 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         var values = new HashMap<String, String>();
         values.put("engine", target.choice().toString());
         values.put("etcdutl", etcdutlAsTyped());
-        newerEtcd()
-                .ifPresent(it ->
-                        values.putAll(Map.of("newer-etcd", it.path().toString(), "newer-version", "3." + it.minor())));
+        var pair = upgrade();
+        if (!pair.isEmpty()) {
+            values.put("older-etcd", pair.getFirst().path().toString());
+            values.put("older-version", "3." + pair.getFirst().minor());
+            values.put("newer-etcd", pair.getLast().path().toString());
+            values.put("newer-version", "3." + pair.getLast().minor());
+        }
         return values;
     }
 

@@ -18,6 +18,7 @@ import turtlelab.common.client.RangeQuery;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteTxn;
 import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.client.V3HealthCheck;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -43,7 +44,9 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
     static boolean isOwn(ServedRequest request) {
-        return request.content().contains(":" + MARKER) || request.content().startsWith("key:\"" + LATENCY_KEY + "\"");
+        return request.content().contains(":" + MARKER)
+                || request.content().startsWith("key:\"" + V3HealthCheck.KEY + "\"")
+                || request.content().startsWith("key:\"" + LATENCY_KEY + "\"");
     }
 
     /** The node whose data count: the leader, or else the first that responds. */

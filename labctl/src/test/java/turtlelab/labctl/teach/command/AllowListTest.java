@@ -25,7 +25,7 @@ import turtlelab.labctl.teach.lesson.BuiltInLessons;
 /** Tests of the command box's allow list, against the programs' own parsers. */
 class AllowListTest {
     private static final LessonScope SCOPE = new LessonScope(
-            it -> it.matches("127\\.1\\.7\\.[1-9](:\\d+)?"), "/seat/scratch", "/seat/certs", "/opt/etcd");
+            it -> it.matches("127\\.1\\.7\\.[1-9](:\\d+)?"), "/seat/scratch", "/seat/certs", List.of("/opt/etcd"));
     private static final AllowList POLICY = new AllowList(CommandProfile.SEAT, SCOPE);
 
     private static List<String> check(String line) {
@@ -156,7 +156,8 @@ class AllowListTest {
                 .replaceAll("http://\\{[^ ]*", "http://127.1.7.1:7000")
                 .replace("{scratch}", SCOPE.scratch())
                 .replace("{certs}", SCOPE.certs())
-                .replace("{newer-etcd}", SCOPE.newerEtcd())
+                .replace("{newer-etcd}", SCOPE.binaries().getLast())
+                .replace("{older-etcd}", SCOPE.binaries().getFirst())
                 .replaceAll("\\{[\\w-]+\\.name}", "turtle1")
                 .replaceAll("\\{(turtle\\d|leader|follower|endpoints|peers|[\\w-]+\\.peer)}", "http://127.1.7.2:2379")
                 .replaceAll("\\{[\\w.-]+}", "1");

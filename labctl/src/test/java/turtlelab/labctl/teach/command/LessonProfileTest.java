@@ -144,7 +144,8 @@ class LessonProfileTest {
     }
 
     private static ParsedCommand check(String line) {
-        var list = new AllowList(CommandProfile.LESSON, new LessonScope("127.0.0.2:2379"::equals, "/s", "/c", ""));
+        var list =
+                new AllowList(CommandProfile.LESSON, new LessonScope("127.0.0.2:2379"::equals, "/s", "/c", List.of()));
         return list.check(List.of(line.split(" ", -1)), "", Map.of()).command();
     }
 

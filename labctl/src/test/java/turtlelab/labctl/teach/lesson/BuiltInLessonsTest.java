@@ -40,7 +40,8 @@ class BuiltInLessonsTest {
                     .noneMatch(step -> step.lines(LessonStep.Variant.WRONG).isEmpty());
             assertThat(lesson.track()).as(lesson.name()).isNotEmpty();
             assertThat(lesson.steps().stream().flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
-                    .as("commands that the page can run")
+                    .as("commands that the page can run, and a shell after `labctl env`")
+                    .noneMatch(it -> it.matches("etcdctl .*--(endpoints|cacert|cert|key)\\b.*"))
                     .allMatch(it -> LessonCommands.ofText(it).isPresent());
             assertThat(Stream.of(CheckKeyword.RAN, CheckKeyword.READ, CheckKeyword.WRITE)
                             .flatMap(it -> lesson.values(it).stream()))

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +21,11 @@ import java.util.stream.Stream;
  * @param values all other placeholders
  */
 public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
-    private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
+    private static final Pattern NAME = Pattern.compile("\\\\?\\{([a-z][a-z0-9.-]*)}");
+
+    /** The start of a line up to braces that belong to a shell, to curl, to a Go template, or to awk or jq. */
+    private static final Pattern FOREIGN = Pattern.compile("(?:[$%{]|\\b(?:awk|jq) [^`|]*)$");
+
     private static final Pattern NODE_PLACEHOLDER = Pattern.compile(
             "(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|\\.term|\\.last-index|\\.commit-index|)");
     private static final List<String> BUILT_IN = List.of(
@@ -34,6 +39,8 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
             "engine",
             "certs",
             "etcdutl",
+            "older-etcd",
+            "older-version",
             "newer-etcd",
             "newer-version");
 
@@ -48,10 +55,22 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     public static List<String> unknown(String text, Collection<String> captures) {
         return NAME.matcher(text)
                 .results()
+                .filter(found -> !isLiteral(text, found, captures))
                 .map(found -> found.group(1))
-                .filter(name -> !NODE_PLACEHOLDER.matcher(name).matches())
-                .filter(name -> !BUILT_IN.contains(name) && !captures.contains(name))
+                .filter(name -> !isDefined(name, captures))
                 .toList();
+    }
+
+    private static boolean isDefined(String name, Collection<String> captures) {
+        return NODE_PLACEHOLDER.matcher(name).matches() || BUILT_IN.contains(name) || captures.contains(name);
+    }
+
+    /** Whether these braces are text: they follow a backslash, or another program defines their name. */
+    private static boolean isLiteral(String text, MatchResult found, Collection<String> captures) {
+        var before = text.substring(text.lastIndexOf('\n', found.start()) + 1, found.start());
+        return found.group().startsWith("\\")
+                || (!isDefined(found.group(1), captures)
+                        && FOREIGN.matcher(before).find());
     }
 
     /** Returns examples for spelling suggestions. */
@@ -66,6 +85,9 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     public String expand(String text) {
         return NAME.matcher(text).replaceAll(found -> {
             var name = found.group(1);
+            if (isLiteral(text, found, values.keySet())) {
+                return "{" + name + "}";
+            }
             var value = value(name).orElse(name.toUpperCase(Locale.ROOT));
             return Matcher.quoteReplacement(value);
         });
@@ -75,7 +97,8 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     public boolean canExpand(String text) {
         return NAME.matcher(text)
                 .results()
-                .allMatch(found -> value(found.group(1)).isPresent());
+                .allMatch(found -> isLiteral(text, found, values.keySet())
+                        || value(found.group(1)).isPresent());
     }
 
     private Optional<String> value(String name) {

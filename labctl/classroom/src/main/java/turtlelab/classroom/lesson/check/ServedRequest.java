@@ -41,6 +41,18 @@ public record ServedRequest(String node, String method, boolean ok, String conte
             Pattern.compile("compare:<target:(?:MOD|CREATE) key:" + QUOTED + " \\w+_revision:(\\d+)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3}|.)");
 
+    private static final Pattern TOKEN = Pattern.compile(QUOTED + "|[{}]|\\s+");
+
+    /** Respells the text of etcd 3.7, which has braces and, depending on the build, two spaces between fields. */
+    public ServedRequest {
+        content = TOKEN.matcher(content).replaceAll(it -> switch (it.group().charAt(0)) {
+            case '"' -> Matcher.quoteReplacement(it.group());
+            case '{' -> "<";
+            case '}' -> ">";
+            default -> " ";
+        });
+    }
+
     /** Whether it is of this kind. A transaction also counts as the operations in it. */
     boolean is(String kind) {
         return method.equals(METHODS.get(kind))

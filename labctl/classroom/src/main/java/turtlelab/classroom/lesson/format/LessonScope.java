@@ -1,5 +1,6 @@
 package turtlelab.classroom.lesson.format;
 
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -8,15 +9,15 @@ import java.util.regex.Pattern;
  * parsed, and with their placeholders expanded, because a lesson controls what it captures.
  *
  * @param isAddress tests {@code HOST:PORT} or {@code HOST}
- * @param newerEtcd the only program that nodes may be switched to
+ * @param binaries the only programs that nodes may be switched to
  */
-public record LessonScope(Predicate<String> isAddress, String scratch, String certs, String newerEtcd) {
+public record LessonScope(Predicate<String> isAddress, String scratch, String certs, List<String> binaries) {
     /** The scope before a lab exists. */
     public static final LessonScope UNEXPANDED = new LessonScope(
             it -> it.matches("(\\{[a-z0-9.-]+}|localhost|127(\\.\\d+){3})(:\\d+)?"),
             "{scratch}",
             "{certs}",
-            "{newer-etcd}");
+            List.of("{older-etcd}", "{newer-etcd}"));
 
     private static final Pattern ADDRESS = Pattern.compile("(?:[\\w{}.-]+=)?(?:https?://)?([^/]+)(/[\\w{}/-]*)?");
 
@@ -38,7 +39,7 @@ public record LessonScope(Predicate<String> isAddress, String scratch, String ce
     }
 
     public void checkCertificate(String path) {
-        if (!isBelow(certs, path)) {
+        if (!path.isEmpty() && !isBelow(certs, path)) {
             checkFile(path);
         }
     }

@@ -134,6 +134,17 @@ class StepHistoryTest {
     }
 
     @Test
+    void theBracesOfOtherProgramsAreShownAsTyped() {
+        var typed = "echo ${ep} | awk '{print}'; curl -w %{url}; {{end}} ";
+        var placeholders = new LessonPlaceholders(CUT, Map.of());
+
+        assertThat(LessonPlaceholders.unknown(typed + "\\{mine}\n{turtel1}", List.of()))
+                .containsExactly("turtel1");
+        assertThat(placeholders.canExpand(typed)).isTrue();
+        assertThat(placeholders.expand(typed + "\\{leader} ${leader}")).isEqualTo(typed + "{leader} $c2");
+    }
+
+    @Test
     void feedbackNamesOnlyWhatDiffers() {
         assertThat(feedback(history(seen(CUT)), now("running: 3, healthy: 3")))
                 .containsExactly("no 0 Observed: healthy: turtle2, turtle3.");

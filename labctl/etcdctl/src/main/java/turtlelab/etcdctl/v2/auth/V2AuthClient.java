@@ -57,7 +57,7 @@ final class V2AuthClient {
         }
         var message = json.map(it -> it.at("message").text()).orElse("");
         throw new CtlException(
-                FAILED, message.isEmpty() ? v2Invocation.cluster().explainNoJson() : message);
+                FAILED, message.isEmpty() ? v2Invocation.cluster().explainNoJson(reply) : message);
     }
 
     private V2Reply send(V2HttpRequest request) {

@@ -71,7 +71,7 @@ public final class V2ClusterClient {
     public List<V2MemberInfo> members() throws V2UnavailableException {
         var reply = send(V2HttpRequest.get("/v2/members"));
         if (reply.status() != OK) {
-            throw V2UnavailableException.unexpected(reply, portHint());
+            throw V2UnavailableException.unexpected(reply, hint(reply));
         }
         return LightJson.parse(reply.body()).stream()
                 .flatMap(it -> it.at("members").items().stream())
@@ -159,14 +159,17 @@ public final class V2ClusterClient {
     }
 
     /** Explains a response that is not JSON. */
-    public String explainNoJson() {
+    public String explainNoJson(V2Reply reply) {
         return "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint"
-                + portHint();
+                + hint(reply);
     }
 
-    private String portHint() {
-        return endpoints().stream().anyMatch(it -> it.endsWith(":2380"))
-                ? "\nhint: 2380 is the peer port; clients use 2379"
+    private String hint(V2Reply reply) {
+        if (endpoints().stream().anyMatch(it -> it.endsWith(":2380"))) {
+            return "\nhint: 2380 is the peer port; clients use 2379";
+        }
+        return reply.status() == 404
+                ? "\nhint: the v2 API is off, and etcd 3.6 has none: use v3, such as `endpoint health`, `put` and `get`"
                 : "";
     }
 }

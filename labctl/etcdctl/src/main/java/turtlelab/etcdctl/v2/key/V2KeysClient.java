@@ -78,7 +78,7 @@ final class V2KeysClient {
                 SERVER_FAILED,
                 "Error:  "
                         + json.map(this::errorText)
-                                .orElseGet(() -> v2Invocation.cluster().explainNoJson()));
+                                .orElseGet(() -> v2Invocation.cluster().explainNoJson(reply)));
     }
 
     private String errorText(LightJson json) {

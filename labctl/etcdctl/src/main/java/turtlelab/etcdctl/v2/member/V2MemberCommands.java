@@ -82,7 +82,7 @@ public final class V2MemberCommands {
                 throw refused(reply);
             }
             var added =
-                    LightJson.parse(reply.body()).map(V2ClusterClient::member).orElseThrow(this::noJson);
+                    LightJson.parse(reply.body()).map(V2ClusterClient::member).orElseThrow(() -> noJson(reply));
             out.printf("Added member named %s with ID %s to cluster%n", name, added.id());
             writeBlock(name, added.id(), cluster.members());
         } catch (V2UnavailableException e) {
@@ -182,8 +182,8 @@ public final class V2MemberCommands {
                 : new CtlException(FAILED, message);
     }
 
-    private CtlException noJson() {
-        return new CtlException(FAILED, v2Invocation.cluster().explainNoJson());
+    private CtlException noJson(V2Reply reply) {
+        return new CtlException(FAILED, v2Invocation.cluster().explainNoJson(reply));
     }
 
     private static String peerUrls(List<String> urls) {

@@ -45,8 +45,7 @@ public final class SnapshotCommands {
                     INTERRUPTED,
                     "Error: snapshot must be requested to one selected node, not multiple ["
                             + String.join(" ", endpoints)
-                            + "]\nname one: --endpoints "
-                            + endpoints.getFirst());
+                            + "]\nname one: ETCDCTL_ENDPOINTS=" + endpoints.getFirst() + " etcdctl snapshot save FILE");
         }
         var file = flags.args().getFirst();
         try {

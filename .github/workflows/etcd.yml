@@ -1,0 +1,40 @@
+# Weekly: labs of etcd's own release builds, installed as a user installs them.
+name: etcd
+
+on:
+  schedule:
+    - cron: "41 4 * * 2"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  releases:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [upgrade, "3.4", "3.5", "3.6", "3.7"]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: labctl/bin/labctl tools install --yes etcd@3.4 etcd@3.5 etcd@3.6 etcd@3.7 kubernetes
+      # Root gives each lesson a network namespace.
+      - run: sudo -E env "PATH=$PATH" "HOME=$HOME" .ci/etcd-releases "$PART"
+        timeout-minutes: 75
+        env:
+          PART: ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-etcd-${{ matrix.part }}
+          path: features/target/failsafe-reports
+          if-no-files-found: ignore
+          retention-days: 14

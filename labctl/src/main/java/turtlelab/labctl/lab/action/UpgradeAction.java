@@ -1,0 +1,110 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LabSpec;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.setting.EtcdFeature;
+
+/**
+ * The steps around a restart of etcd that may change its version: the checks before any node stops, turning v2 off on
+ * the way to 3.6, and the wait for the new cluster version.
+ *
+ * @param force whether a change that etcd cannot take is only warned of
+ */
+public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration timeout, boolean force) {
+    private static final String NOTHING_STOPPED = "Nothing was stopped";
+
+    /**
+     * Makes the cluster ready for the restart of these nodes.
+     *
+     * @param change gives the lab its new programs and settings
+     * @throws LabException if the nodes could not run afterwards
+     */
+    public void prepare(List<NodeSpec> nodes, UnaryOperator<LabSpec> change) throws InterruptedException {
+        if (lab.spec().engine() != Engine.ETCD) {
+            return;
+        }
+        var planned = lab.withSpec(change.apply(lab.spec()));
+        var before = hasPrograms() ? lab : planned;
+        boolean hadV2 = before.engine().has(EtcdFeature.V2_API);
+        boolean hasV2 = planned.engine().has(EtcdFeature.V2_API);
+        // After a downgrade v2 stays off, or only the node that came last would serve it.
+        var base = hadV2 == hasV2 ? lab.spec() : DisableV2Action.withoutV2(lab.spec());
+        var after = lab.withSpec(change.apply(base)).engine();
+        for (var program :
+                nodes.stream().flatMap(it -> after.etcd(it).stream()).distinct().toList()) {
+            refuse(new ClusterVersion(before, progress).findObstacle(program), NOTHING_STOPPED);
+        }
+        after.checkChange(lab.spec(), nodes);
+        if (!hadV2 && nodes.stream().anyMatch(after::servesV2)) {
+            throw LabException.refused("etcd 3.6 panics on a v2 request: finish the downgrade, and set enable-v2 then");
+        }
+        if (!hasV2
+                && before.engine().mayHaveV2Requests()
+                && lab.spec().nodes().stream().anyMatch(lab::hasWal)) {
+            disableV2(new DisableV2Action(before, progress, timeout), nodes);
+        }
+        if (!base.equals(lab.spec())) {
+            lab.reconfigure(base);
+        }
+    }
+
+    /** A program that was deleted can still be replaced by another. */
+    private boolean hasPrograms() {
+        try {
+            return !lab.engine().programs().isEmpty();
+        } catch (LabException _) {
+            return false;
+        }
+    }
+
+    private void disableV2(DisableV2Action action, List<NodeSpec> upgraded) throws InterruptedException {
+        refuse(action.findObstacle(), NOTHING_STOPPED);
+        if (force && !action.canRun()) {
+            return;
+        }
+        var members = new ClusterProbe(lab)
+                .probeRoles().memberNodes().stream().map(NodeReport::node).toList();
+        var obstacle = action.run(order(members));
+        boolean goesOn = obstacle.isEmpty() || force;
+        for (var node : order(members)) {
+            if (!goesOn || !upgraded.contains(node)) { // ends its frequent snapshots
+                new StopAction(lab, progress, timeout).run(List.of(node));
+                new StartAction(lab, progress, timeout).run(List.of(node));
+            }
+        }
+        refuse(obstacle, "No node was upgraded");
+    }
+
+    private void refuse(Optional<String> obstacle, String state) {
+        if (obstacle.isPresent() && !force) {
+            throw LabException.refused("%s. %s; --force tries it anyway".formatted(obstacle.get(), state));
+        }
+        obstacle.ifPresent(it -> progress.note("warning: " + it));
+    }
+
+    /** The order of a rolling restart. Nodes that are down come first, so that the quorum holds, and the leader last. */
+    public List<NodeSpec> order(List<NodeSpec> nodes) throws InterruptedException {
+        return new ClusterProbe(lab)
+                .probeRoles().reports().stream()
+                        .filter(it -> nodes.contains(it.node()))
+                        .sorted(Comparator.comparing(NodeReport::knowsALeader).thenComparing(NodeReport::isLeader))
+                        .map(NodeReport::node)
+                        .toList();
+    }
+
+    /** Waits for the cluster version, if the last node has got its new program. */
+    public void finish() throws InterruptedException {
+        new ClusterVersion(lab, progress).awaitAgreement();
+    }
+}

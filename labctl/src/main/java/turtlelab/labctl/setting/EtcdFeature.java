@@ -1,0 +1,53 @@
+package turtlelab.labctl.setting;
+
+import java.util.regex.Pattern;
+
+/** The table of what each version of etcd can do. No other code compares versions to find that out. */
+public enum EtcdFeature {
+    /** The v2 API, with {@code --enable-v2}. While it is on, {@code /health} writes a v2 request to the Raft log. */
+    V2_API("3.4.0", "3.6.0"),
+    /** Bootstrapping with {@code --discovery}. */
+    V2_DISCOVERY("3.4.0", "3.7.0"),
+    /** With the v2 API off, {@code /health} writes nothing. */
+    V3_HEALTH("3.5.0"),
+    PRE_VOTE_BY_DEFAULT("3.5.0"),
+    /** A release for Linux on s390x. */
+    LINUX_S390X("3.5.0"),
+    /** It runs on arm64 without {@code ETCD_UNSUPPORTED_ARCH}. */
+    ARM64("3.5.0"),
+    /** A release for Apple silicon. */
+    DARWIN_ARM64("3.5.5"),
+    /** {@code etcdutl snapshot restore --bump-revision}. */
+    REVISION_BUMP("3.5.10"),
+    /** A rolling downgrade from this version, after {@code etcdctl downgrade enable}. */
+    DOWNGRADE("3.6.0");
+
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3}).*");
+
+    private final String added;
+    private final String removed;
+
+    EtcdFeature(String added) {
+        this(added, "");
+    }
+
+    EtcdFeature(String added, String removed) {
+        this.added = added;
+        this.removed = removed;
+    }
+
+    /** Whether a version such as {@code 3.5.30} has this feature; false if the text is no version. */
+    public boolean isIn(String version) {
+        return rank(version) >= rank(added) && (removed.isEmpty() || rank(version) < rank(removed));
+    }
+
+    private static int rank(String version) {
+        var parts = VERSION.matcher(version);
+        if (!parts.matches()) {
+            return 0;
+        }
+        return Integer.parseInt(parts.group(1)) * 1_000_000
+                + Integer.parseInt(parts.group(2)) * 1_000
+                + Integer.parseInt(parts.group(3));
+    }
+}
