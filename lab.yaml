@@ -1,6 +1,6 @@
 # The default lab. `labctl doctor` validates it; docs/reference/lab-yaml.md lists all keys.
 driver: local          # where nodes run: local (processes) | netns | docker | vagrant | cloud
-engine: turtled        # the server: turtled | etcd (if installed)
+engine: turtled        # the server: turtled | etcd (if installed) | etcd@3.6 (that release)
 token: etcd-cluster    # initial cluster token; separates labs that use the same addresses
 heap: 256m             # Java heap of each turtled
 ports: { client: 2379, peer: 2380 }

@@ -1,7 +1,7 @@
 #!/bin/sh
 # diagnose.sh: explains a failed provisioning or start. Run it as root in the machine.
 #
-# Prints the end of turtled's journal, recent SELinux denials and out-of-memory kills, and a line
+# Prints the end of the node's journal, recent SELinux denials and out-of-memory kills, and a line
 # "fix: CAUSE: REMEDY" for each known cause. Prints nothing if it finds nothing. Changes nothing and
 # always exits with 0. labctl carries a copy, and shows the "fix:" lines first.
 PATH=$PATH:/usr/sbin:/sbin
@@ -10,6 +10,9 @@ export LC_ALL=C
 AUDIT_LOG=/var/log/audit/audit.log
 RECENT_SECONDS=600
 MIN_FREE_MB=100
+
+unit=turtled
+[ ! -e /etc/etcd/provisioned ] || unit=etcd
 
 # Each of the at most six queries has a deadline, since the machine may be thrashing.
 query() { timeout -k 1 10 "$@"; }
@@ -27,8 +30,8 @@ fix() { echo "fix: $*"; }
 
 # Only since the latest start: an earlier failure may have been mended.
 read_journal() {
-    query journalctl --quiet --no-pager --boot --unit=turtled --output=cat --lines=300 |
-        awk '/^Starting turtled/ { n = 0 } NF { line[n++] = $0 }
+    query journalctl --quiet --no-pager --boot --unit="$unit" --output=cat --lines=300 |
+        awk '/^Starting (turtled|etcd)/ { n = 0 } NF { line[n++] = $0 }
              END { for (i = 0; i < n; i++) print line[i] }'
 }
 
@@ -47,7 +50,7 @@ read_denials() {
 }
 
 explain_selinux() {
-    ours=$(printf '%s\n' "$denials" | grep -v permissive=1 | grep -E 'turtled|labctl|comm="java"')
+    ours=$(printf '%s\n' "$denials" | grep -v permissive=1 | grep -E 'turtled|etcd|labctl|comm="java"')
     if matches "$failure" 'Failed to mark memory page as executable' ||
         { [ -n "$failure" ] && matches "$ours" 'execmem.* scontext=[^ ]*:init_t:'; }; then
         fix "SELinux stops Java, because an earlier release installed /usr/bin/turtled as a link:" \
@@ -55,7 +58,7 @@ explain_selinux() {
             "the Packer image or upgrade the package"
     elif [ -n "$ours" ]; then
         fix "SELinux denied an access, perhaps to a mislabelled file: in the machine, run" \
-            "\`sudo restorecon -R /etc/turtled /var/lib/turtled /usr/lib/turtled\`"
+            "\`sudo restorecon -R /etc/$unit /var/lib/$unit /usr/lib/turtled\`"
     fi
 }
 
@@ -72,7 +75,7 @@ explain_memory() {
 }
 
 explain_disk() {
-    full=$(query df -Pk /usr /var/tmp /var/lib/turtled | awk -v min=$((MIN_FREE_MB * 1024)) \
+    full=$(query df -Pk /usr /var/tmp "/var/lib/$unit" | awk -v min=$((MIN_FREE_MB * 1024)) \
         'NR > 1 && $4 < min { printf "%d MB free on %s", $4 / 1024, $6; exit }')
     if [ -n "$full" ] || matches "$failure" 'No space left on device'; then
         fix "the machine's disk is full${full:+ ($full)}: free some space there;" \
@@ -89,7 +92,7 @@ explain_address() {
     address=$(unbound_address 'cannot assign requested address')
     if [ -n "$address" ]; then
         fix "the machine does not have the address ${address%:*}: \`vagrant provision\` assigns" \
-            "the node's address; or correct the listen URLs in /etc/turtled/turtled.conf"
+            "the node's address; or correct the listen URLs in /etc/$unit/$unit.conf"
     fi
     address=$(unbound_address 'address already in use')
     if [ -n "$address" ]; then
@@ -100,8 +103,10 @@ explain_address() {
 }
 
 explain_installation() {
-    if [ "$(query systemctl is-enabled turtled)" = masked ]; then
-        fix "the unit is masked: in the machine, run \`sudo systemctl unmask turtled\`"
+    if [ "$(query systemctl is-enabled "$unit")" = masked ]; then
+        fix "the unit is masked: in the machine, run \`sudo systemctl unmask $unit\`"
+    elif [ "$unit" = etcd ]; then
+        return # labctl has run its program before the start
     elif matches "$failure" 'status=217/USER'; then
         fix "the user turtled is missing: in the machine, run" \
             "\`sudo /usr/lib/turtled/bin/account make\`"
@@ -125,11 +130,11 @@ diagnose() {
     kills=$(printf '%s\n' "$kernel" | grep -i 'out of memory: killed process')
     # The log of a daemon that runs, or was stopped on purpose, explains no failure.
     failure=
-    if matches "$journal" '^(turtled\.service: (Main process exited|Failed)|Failed to start)'; then
+    if matches "$journal" '^((turtled|etcd)\.service: (Main process exited|Failed)|Failed to start)'; then
         failure=$journal
     fi
 
-    show "journal of turtled" 20 "$journal"
+    show "journal of $unit" 20 "$journal"
     show "SELinux denials" 5 "$denials"
     show "out-of-memory kills" 3 "$kills"
     explain_selinux

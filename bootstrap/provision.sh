@@ -5,6 +5,7 @@
 #
 # The lab stands in /etc/turtled/lab.yaml. Settings are composed by labctl, as everywhere. Repeating
 # it changes nothing. With LAB_PROVIDER=virtualbox the node also listens on its NAT address.
+# With LAB_ENGINE=etcd it is a node of real etcd, whose programs `labctl start` installs.
 set -eu
 
 usage() {
@@ -20,8 +21,9 @@ fail() {
 [ $# -eq 2 ] || usage
 address=$1 name=$2
 lab=/etc/turtled/lab.yaml
-conf=/etc/turtled/turtled.conf
-stamp=/etc/turtled/provisioned
+engine=${LAB_ENGINE:-turtled}
+conf=/etc/$engine/$engine.conf
+stamp=/etc/$engine/provisioned
 
 case $address in
     *[!0-9.]* | .* | *. | "") usage ;;
@@ -153,9 +155,9 @@ name_the_nodes
 take_the_address
 open_ports
 if [ ! -e "$stamp" ]; then
-    runs
-    echo "$settings" | replace "$conf"
-    systemctl disable --quiet turtled.service
-    echo turtled | replace "$stamp"
+    if [ "$engine" = etcd ]; then sh "$(dirname "$0")/etcd.sh" prepare; else runs; fi
+    echo "$settings" | sed "/^ETCD_DATA_DIR=/s/turtled/$engine/" | replace "$conf"
+    systemctl disable --quiet "$engine.service"
+    echo "$engine" | replace "$stamp"
 fi
-echo "provision.sh: this is $name at $address; turtled waits for \`labctl start\`"
+echo "provision.sh: this is $name at $address; $engine waits for \`labctl start\`"

@@ -52,6 +52,16 @@ class VagrantfileTest < Minitest::Test
     TurtleLab::NetworkPreflight.new(lab, provider, interfaces).to_enum(:run).to_a
   end
 
+  def test_the_engine_is_read_as_labctl_reads_it
+    { "nodes: 3" => "turtled", "engine: etcd@3.5" => "etcd", "nodes: [{ binary: etcd@3.6 }]" => "etcd" }
+      .each do |yaml, engine|
+        write("lab.yaml", yaml)
+        assert_equal engine, lab.engine
+      end
+    write("lab.yaml", "engine: etcd3.5")
+    assert_raises(TurtleLab::LabError) { lab.engine }
+  end
+
   def test_the_former_default_box_comes_from_centos_too
     write("lab.yaml", "box: bento/centos-stream-10")
     assert_match(%r{\Ahttps://cloud.centos.org/.*-10-.*virtualbox.box\z}, box(:virtualbox).url)

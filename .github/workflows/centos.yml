@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         provider: [libvirt, virtualbox]
-        part: [box, no-java, image]
+        part: [box, no-java, image, etcd]
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     steps:

@@ -18,6 +18,7 @@ module TurtleLab
       check_no_other_lab
       check_line_ends
       check_variables
+      check_engine
       return if @machine.id
 
       check_host
@@ -53,6 +54,10 @@ module TurtleLab
 
       print_once(:warn, "#{name}=#{ENV.fetch(name)} is ignored: this lab has #{actual}. To " \
                         "change that, remove it first: `labctl down` or `vagrant destroy`.")
+    end
+
+    def check_engine
+      print_once(:info, "`labctl start` will install etcd in the machines.") if @lab.engine == "etcd" && !@lab.recorded?
     end
 
     def check_host

@@ -45,6 +45,15 @@ module TurtleLab
       nodes.find { |node| node["name"] == name.to_s }
     end
 
+    # The server without its version. As in labctl, a `binary` makes etcd the default.
+    def engine
+      has_binary = [@values, *@values["nodes"]].grep(Hash).any? { |keys| keys["binary"] }
+      name = (@values["engine"] || (has_binary ? "etcd" : "turtled")).to_s.strip.downcase
+      return name[/\w+/] if name.match?(/\A(turtled|etcd(@v?3\.\d+(\.\d+)?)?)\z/)
+
+      raise LabError, "#{@source}: engine must be turtled, etcd or etcd@VERSION, not '#{name}'"
+    end
+
     def recorded?
       recorded_driver == "vagrant"
     end

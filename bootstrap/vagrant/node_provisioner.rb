@@ -25,7 +25,7 @@ module TurtleLab
 
     def upload_scripts
       @guest.run("remove #{FOLDER}", "rm -rf #{FOLDER}")
-      %w[dependencies.sh install.sh provision.sh].each do |script|
+      %w[dependencies.sh etcd.sh install.sh provision.sh].each do |script|
         @guest.upload(File.join(@lab.root, "bootstrap", script))
       end
     end
@@ -61,7 +61,7 @@ module TurtleLab
       node = @lab.node(machine.name)
       @guest.write("/etc/turtled/lab.yaml", @lab.guest_yaml)
       @guest.run("configure the node", <<~SCRIPT)
-        export LAB_PROVIDER=#{machine.provider_name}
+        export LAB_PROVIDER=#{machine.provider_name} LAB_ENGINE=#{@lab.engine}
         sh #{FOLDER}/provision.sh #{node.values_at("vm", "name").shelljoin}
         rm -rf #{FOLDER}
       SCRIPT

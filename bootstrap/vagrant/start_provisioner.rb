@@ -7,6 +7,7 @@ module TurtleLab
     def provision
       lab = LabConfig.new(machine.env.root_path.to_s)
       raise LabError, "A lab with TLS needs certificates: use `labctl start`." if lab["tls"]
+      raise LabError, "labctl installs real etcd: use `labctl start`." if lab.engine == "etcd"
 
       check_ready(lab)
       guest = GuestShell.new(machine)

@@ -60,11 +60,12 @@
 
   <build>
     <resources>
-      <!-- The script that Vagrant's provisioner runs; labctl sends it to a machine over SSH. -->
+      <!-- Scripts that Vagrant's provisioner runs; labctl sends them to a machine over SSH. -->
       <resource>
         <directory>../../bootstrap</directory>
         <includes>
           <include>diagnose.sh</include>
+          <include>etcd.sh</include>
         </includes>
         <targetPath>turtlelab/drivers/machine</targetPath>
       </resource>

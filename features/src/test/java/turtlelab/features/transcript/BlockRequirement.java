@@ -22,6 +22,8 @@ enum BlockRequirement {
     ETCD,
     /** etcd 3.4, etcd 3.5 and Kubernetes, which labctl would offer to download. */
     RELEASES,
+    /** etcd 3.5 and 3.6, installed by {@code labctl tools}. */
+    UPGRADE,
     PATRONI;
 
     /** The system property that lists the requirements to opt in to. */

@@ -26,6 +26,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.MachineDriver;
 
 /** A node's two certificates, and their copies in the folder {@code tls} beside its settings. */
 public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
@@ -39,8 +40,11 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
      */
     private static final String CREATE_FOLDER = "umask 077 && mkdir -p \"$0\" && chmod 700 \"$0\"";
 
-    private static final String RESTRICT_KEYS =
-            "chmod 600 \"$0\"/*.key && { [ \"$0\" != /etc/turtled/tls ] || chown -R turtled \"$0\"; }";
+    private static final String RESTRICT_KEYS = "chmod 600 \"$0\"/*.key && case $0 in"
+            + " /etc/turtled/tls) chown -R turtled \"$0\" ;; /etc/etcd/tls) chown -R etcd \"$0\" ;; esac";
+
+    private static final String CONVERT_CRL =
+            "cd \"$0\" && grep -v ^----- crl.pem | base64 -di >crl.part && mv crl.part crl.der";
 
     public List<CertSubject> subjects() {
         return List.of(server(), peer());
@@ -120,8 +124,10 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         var settings = new TreeMap<String, String>();
         addSettings("ETCD_", server(), settings);
         addSettings("ETCD_PEER_", peer(), settings);
-        settings.put("ETCD_CLIENT_CRL_FILE", pathOnNode(ca.revocations()).toString());
-        settings.put("ETCD_PEER_CRL_FILE", pathOnNode(ca.revocations()).toString());
+        var pem = pathOnNode(ca.revocations()).toString();
+        var crl = isEtcdMachine() ? derCrl(pem) : pem;
+        settings.put("ETCD_CLIENT_CRL_FILE", crl);
+        settings.put("ETCD_PEER_CRL_FILE", crl);
         settings.put("ETCD_PEER_CERT_ALLOWED_CN", CertSubject.PEER_CN);
         return settings;
     }
@@ -144,10 +150,17 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         var shell = driver.shell(node);
         shell.expect(ShellCommand.of("/bin/sh", "-c", CREATE_FOLDER, folder().toString()));
         files.forEach(it -> shell.write(pathOnNode(it), LabCa.text(it)));
+        if (isEtcdMachine()) {
+            shell.expect(ShellCommand.of("/bin/sh", "-c", CONVERT_CRL, folder().toString()));
+        }
         shell.expect(ShellCommand.of("/bin/sh", "-c", RESTRICT_KEYS, folder().toString()));
         if (!driver.hasInstalledDaemon()) {
             writeDerCrl();
         }
+    }
+
+    private boolean isEtcdMachine() {
+        return driver instanceof MachineDriver machines && machines.unit().isEtcd();
     }
 
     /** The DER copy of a node's CRL, which every etcd reads; 3.6 rejects PEM. */

@@ -61,6 +61,14 @@ public record EtcdBinary(Path path, String version, int minor) {
         return new EtcdBinary(path, version, version.charAt(2) - '0');
     }
 
+    /** The etcdctl and etcdutl of its release. */
+    List<Path> clients() {
+        return Stream.of("etcdctl", "etcdutl")
+                .map(path::resolveSibling)
+                .filter(it -> Files.isRegularFile(it) && !ProgramLocator.isBundled(it))
+                .toList();
+    }
+
     public boolean has(EtcdFeature feature) {
         return feature.isIn(version);
     }

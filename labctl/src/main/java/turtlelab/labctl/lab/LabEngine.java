@@ -1,24 +1,72 @@
 package turtlelab.labctl.lab;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.EtcdInstallation;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.drivers.vagrant.VagrantDriver;
+import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.EtcdFeature;
+import turtlelab.labctl.tools.Platform;
 
 /** The programs that a lab's nodes run. */
 public record LabEngine(LiveLab live) {
     private static final String V2_WAS_ON = "v2-was-on";
     private static final String ENABLE_V2 = "ETCD_ENABLE_V2";
 
-    /** The node's etcd; empty in a lab of turtled. */
+    /** Whether this driver can run real etcd. */
+    public static boolean isEtcdPossibleOn(Driver driver) {
+        return !driver.hasInstalledDaemon() || driver instanceof VagrantDriver;
+    }
+
+    /** The platform of a lab's etcd programs. */
+    public static Platform platformOf(LabSpec lab) {
+        return lab.driver().equals(VagrantDriver.NAME) ? Platform.ofGuests() : Platform.ofHost();
+    }
+
+    boolean isEtcdOnMachines() {
+        return live.driver() instanceof MachineDriver machines
+                && machines.unit().isEtcd();
+    }
+
+    /** The node's etcd as a file of the host, which may be unable to run it; empty in a lab of turtled. */
     public Optional<EtcdBinary> etcd(NodeSpec node) {
+        var platform = platformOf(live.spec());
+        return live.spec().engine() == Engine.ETCD && !platform.isHost()
+                ? Optional.of(live.programs().etcdFor(platform, live.spec().binary(node)))
+                : etcdOfHost(node);
+    }
+
+    /** The same version in a build for the host, for the tools beside it. */
+    public Optional<EtcdBinary> etcdOfHost(NodeSpec node) {
         return live.spec().engine() == Engine.ETCD
                 ? Optional.of(live.programs().etcd(live.spec().binary(node), live.folder()))
                 : Optional.empty();
+    }
+
+    /** Uploads the node's etcd if it has a machine that lacks it. A daemon that runs there is not affected. */
+    public void install(NodeSpec node, ProgressReporter progress) {
+        if (!isEtcdOnMachines()) {
+            return;
+        }
+        var installation = installation(node);
+        if (!installation.isUploaded()) {
+            var etcd = etcd(node).orElseThrow();
+            progress.stage(node.name(), "installing etcd " + etcd.version());
+            installation.upload(etcd.clients());
+        }
+    }
+
+    private EtcdInstallation installation(NodeSpec node) {
+        var etcd = etcd(node).orElseThrow();
+        return new EtcdInstallation(((MachineDriver) live.driver()).shell(node), etcd.path(), etcd.version());
     }
 
     /** The distinct etcd programs of the nodes. */
@@ -67,7 +115,13 @@ public record LabEngine(LiveLab live) {
             throw LabException.invalid("etcd 3.%d and 3.%d cannot form a cluster: choose consecutive minor versions"
                     .formatted(minors.getMin(), minors.getMax()));
         }
-        nodes.forEach(node -> check(node, live.spec().settings().variables(node.name())));
+        for (var node : nodes) {
+            var variables = live.spec().settings().variables(node.name());
+            checkV2(node, variables);
+            if (platformOf(live.spec()).isHost()) { // otherwise its machine checks them, once it exists
+                etcd(node).ifPresent(it -> it.checkFlags(variables));
+            }
+        }
     }
 
     /** Checks the files that these nodes will have once the lab's settings have replaced those of {@code before}. */
@@ -85,13 +139,26 @@ public record LabEngine(LiveLab live) {
     }
 
     private void check(NodeSpec node, Map<String, String> variables) {
+        checkV2(node, variables);
+        var etcd = etcd(node).orElseThrow();
+        if (isEtcdOnMachines()) {
+            install(node, ProgressReporter.silent());
+            etcd.checkFlags(
+                    variables,
+                    live.driver().shell(node),
+                    installation(node).program().toString());
+        } else {
+            etcd.checkFlags(variables);
+        }
+    }
+
+    private void checkV2(NodeSpec node, Map<String, String> variables) {
         if (!variables.getOrDefault(ENABLE_V2, "false").equals("false") && !has(EtcdFeature.V2_API)) {
             throw LabException.refused(
                     "%s cannot have enable-v2 in a lab with etcd 3.6 or later, which panics on a v2 request:"
                                     .formatted(node.name())
                             + " leave that setting out");
         }
-        etcd(node).ifPresent(it -> it.checkFlags(variables));
     }
 
     /** A node's settings with the lab's defaults for etcd. */
@@ -103,20 +170,41 @@ public record LabEngine(LiveLab live) {
         return new NodeConf(all);
     }
 
-    /** Prepares the start of a node on this machine, and returns its command. */
+    /** Prepares the start of a node, and returns its command. */
+    ShellCommand prepareLaunch(NodeSpec node) {
+        if (isEtcdOnMachines()) {
+            return prepareLaunch(node, live.conf(node));
+        }
+        if (live.driver().hasInstalledDaemon()) {
+            return JitSetting.apply(ProgramLocator.installed(live.spec()), live.folder(), true, System.getenv());
+        }
+        var conf = live.conf(node);
+        var command = prepareLaunch(node, conf);
+        var address = live.driver().location(node).address();
+        var environment = new HashMap<>(command.environment());
+        environment.putAll(live.faultDaemon()
+                .prepareLaunch(node, conf, address, live.spec().portsOf(node)));
+        return JitSetting.apply(command.with(environment), live.folder(), false, System.getenv());
+    }
+
+    /** The same with these settings, and without what the relay adds. */
     ShellCommand prepareLaunch(NodeSpec node, NodeConf conf) {
         var etcd = etcd(node);
         if (etcd.isEmpty()) {
             return live.programs().turtled(live.spec(), live.driver().location(node));
         }
         check(node, conf.settings());
-        if (conf.isSecured()) {
-            live.certificates(node).writeDerCrl();
-        }
+
         var environment = etcd.get().environment(withDefaults(conf));
         if (!environment.getOrDefault(ENABLE_V2, "false").equals("false")
                 || !etcd.get().has(EtcdFeature.V3_HEALTH)) {
             recordV2Requests(true);
+        }
+        if (isEtcdOnMachines()) {
+            installation(node).activate();
+            environment.keySet().removeAll(conf.settings().keySet()); // the unit reads that file itself
+        } else if (conf.isSecured()) {
+            live.certificates(node).writeDerCrl();
         }
         return ShellCommand.of(etcd.get().path().toString()).with(environment);
     }

@@ -15,6 +15,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.yaml.YamlFile;
 import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.tools.ToolVersion;
 
 /** A parser of {@code lab.yaml}. Errors name the line and the key. */
 public final class LabFile {
@@ -72,7 +73,7 @@ public final class LabFile {
     /** The file's schema; omitted keys have defaults. */
     record Draft(
             @Nullable String driver,
-            @Nullable Engine engine,
+            @Nullable String engine,
             @Nullable String token,
             @Nullable String heap,
             @Nullable Ports ports,
@@ -85,15 +86,21 @@ public final class LabFile {
         LabSpec spec() {
             var drafts = requireNonNullElse(nodes, NodeDraft.THREE);
             var specs = NodeDraft.nodes(drafts);
+            var choice = Optional.ofNullable(engine).map(Draft::parseEngine);
+            var version = choice.flatMap(EngineChoice::binary);
+            if (version.isPresent() && binary != null && !version.get().equals(binary)) {
+                throw new IllegalArgumentException(
+                        "binary: the engine %s names a program too: leave one out".formatted(engine));
+            }
             var binaries = new HashMap<String, String>();
-            binaries.compute(LabSpec.ALL_NODES, (_, _) -> binary);
+            binaries.compute(LabSpec.ALL_NODES, (_, _) -> version.orElse(binary));
             for (int i = 0; i < specs.size(); i++) {
                 var own = drafts.get(i).binary();
                 binaries.compute(specs.get(i).name(), (_, _) -> own);
             }
             return new LabSpec(
                     requireNonNullElse(driver, "local"),
-                    requireNonNullElse(engine, binaries.isEmpty() ? Engine.TURTLED : Engine.ETCD),
+                    choice.map(EngineChoice::engine).orElse(binaries.isEmpty() ? Engine.TURTLED : Engine.ETCD),
                     requireNonNullElse(token, "etcd-cluster"),
                     requireNonNullElse(heap, "256m"),
                     requireNonNullElse(ports, Ports.STANDARD),
@@ -102,6 +109,17 @@ public final class LabFile {
                     all(drafts, specs),
                     requireNonNullElse(tls, false),
                     binaries);
+        }
+
+        private static EngineChoice parseEngine(String text) {
+            try {
+                return EngineChoice.parse(text.strip());
+            } catch (LabException e) {
+                var why = ToolVersion.namesEtcd(text)
+                        ? e.getMessage()
+                        : "'%s' is not valid: use turtled or etcd, or etcd@VERSION".formatted(text);
+                throw new IllegalArgumentException("engine: " + why, e);
+            }
         }
 
         /** The lab-wide settings, overridden by those of each node. */

@@ -2,7 +2,6 @@ package turtlelab.labctl.lab;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,10 +27,12 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.local.LocalDriver;
+import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.NodeCertificates;
 import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
@@ -57,7 +58,8 @@ public final class LiveLab {
     public LiveLab(LabSpec spec, LabFolder folder, Driver driver, HostContext host) {
         this.spec = spec;
         this.folder = folder;
-        this.driver = driver;
+        this.driver =
+                driver instanceof VagrantDriver it ? it.withDaemon(spec.engine().id()) : driver;
         this.labCa = new LabCa(folder.certificates());
         this.host = host;
         this.login = Login.parse(host.login());
@@ -123,7 +125,7 @@ public final class LiveLab {
      * @throws LabException if the driver cannot run the lab's engine
      */
     public void prepare(Consumer<String> output) throws InterruptedException {
-        if (driver.hasInstalledDaemon()) {
+        if (driver.hasInstalledDaemon() && !engine().isEtcdOnMachines()) {
             ProgramLocator.installed(spec);
             return;
         }
@@ -154,6 +156,7 @@ public final class LiveLab {
     }
 
     private void writeConfig(NodeSpec node, BootstrapConfig bootstrap) {
+        engine().install(node, ProgressReporter.silent());
         var location = driver.location(node);
         var shell = driver.shell(node);
         shell.write(location.conf(), NodeConf.of(spec, driver, node, bootstrap).render());
@@ -290,18 +293,8 @@ public final class LiveLab {
             LabRelocation.updatePaths(driver.location(node).conf().onHost(), folder.path());
             launches.put(node, LogOffset.atEndOf(driver.location(node).log().onHost()));
         }
-        var daemon = driver.hasInstalledDaemon() ? ProgramLocator.installed(spec) : daemon(node);
-        driver.launch(node, JitSetting.apply(daemon, folder, driver.hasInstalledDaemon(), System.getenv()));
+        driver.launch(node, engine().prepareLaunch(node));
         faultDaemon().wake();
-    }
-
-    private ShellCommand daemon(NodeSpec node) {
-        var conf = conf(node);
-        var command = engine().prepareLaunch(node, conf);
-        var environment = new HashMap<>(command.environment());
-        environment.putAll(
-                faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), spec.portsOf(node)));
-        return command.with(environment);
     }
 
     /** The node's daemon, if it is running. */

@@ -18,6 +18,7 @@ import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.LocalDriver;
+import turtlelab.labctl.tools.Platform;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolCache;
 import turtlelab.labctl.tools.ToolVersion;
@@ -145,7 +146,8 @@ public final class ProgramLocator {
      */
     EtcdBinary etcd(Optional<String> chosen, LabFolder folder) {
         if (chosen.filter(ToolVersion::namesEtcd).isPresent()) {
-            return inspect(find(ToolVersion.parse(chosen.get())).orElseThrow(() -> notInstalled(chosen.get())));
+            return inspect(find(ToolVersion.parse(chosen.get()))
+                    .orElseThrow(() -> notInstalled(chosen.get(), Platform.ofHost())));
         }
         var program = chosen.map(it -> (it.contains("/") ? Optional.<Path>empty() : onPath(it))
                         .orElse(folder.path().resolveSibling(it)))
@@ -169,6 +171,24 @@ public final class ProgramLocator {
                         .findFirst());
     }
 
+    /** A node's etcd for a platform that is not the host's. It must be a release. */
+    EtcdBinary etcdFor(Platform platform, Optional<String> chosen) {
+        var name = chosen.orElse(ToolVersion.DEFAULT_ETCD);
+        if (!ToolVersion.namesEtcd(name)) {
+            throw LabException.invalid(
+                    "the machines need etcd for %s: name a version such as etcd@3.6, not %s".formatted(platform, name));
+        }
+        return findEtcdFor(platform, ToolVersion.parse(name)).orElseThrow(() -> notInstalled(name, platform));
+    }
+
+    /** The release in the user's cache for that platform. */
+    public Optional<EtcdBinary> findEtcdFor(Platform platform, ToolVersion wanted) {
+        return cache.map(it -> it.forPlatform(platform))
+                .flatMap(it -> it.find(wanted).stream()
+                        .findFirst()
+                        .map(release -> EtcdBinary.of(it.folder(release).resolve("etcd"), release.version())));
+    }
+
     private boolean hasVersion(Path etcd, ToolVersion wanted) {
         try {
             return wanted.includes(inspect(etcd).version());
@@ -178,8 +198,9 @@ public final class ProgramLocator {
     }
 
     /** The error for a tool that is missing, and was not downloaded. */
-    public static LabException notInstalled(String tool) {
-        return LabException.invalid("%1$s is not installed: run `labctl tools install %1$s`".formatted(tool));
+    public static LabException notInstalled(String tool, Platform platform) {
+        return LabException.invalid("%1$s is not installed: run `labctl tools install %1$s%2$s`"
+                .formatted(tool, platform.isHost() ? "" : " --for-machines"));
     }
 
     /** The version of this etcd, asked for only once. */
@@ -195,7 +216,7 @@ public final class ProgramLocator {
     static ShellCommand installed(LabSpec lab) {
         if (lab.engine() != Engine.TURTLED) {
             throw LabException.invalid(("engine %s: the nodes of the driver %s have only turtled installed;"
-                            + " use --engine turtled, or --driver local")
+                            + " use --engine turtled, or --driver local or vagrant")
                     .formatted(lab.engine(), lab.driver()));
         }
         return ShellCommand.of("turtled").with(environment(lab));

@@ -1,5 +1,6 @@
 package turtlelab.labctl.tools;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.host.ProgramSearch;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
@@ -84,9 +86,9 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams,
                         Files.copy(Objects.requireNonNull(script, name), folder.resolve(name));
                     }
                 }
-                var command = new ArrayList<>(
-                        List.of("/bin/sh", folder.resolve(SCRIPTS.getFirst()).toString()));
-                command.addAll(args);
+                var command = new ArrayList<>(List.of(
+                        findSh(), forSh(folder.resolve(SCRIPTS.getFirst()).toString())));
+                args.forEach(it -> command.add(forSh(it)));
                 return new LocalShell(Duration.ZERO)
                         .attach(ShellCommand.of(command).with(environment), streams);
             } finally {
@@ -95,6 +97,22 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams,
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private String findSh() {
+        try {
+            return ProgramSearch.of(environment).requireSh().toString();
+        } catch (FileNotFoundException e) {
+            throw LabException.invalid("labctl downloads with a script, and " + e.getMessage());
+        }
+    }
+
+    /** The sh of Git for Windows has the drive C at /c, and its tar would take "C:" for a host. */
+    private static String forSh(String argument) {
+        return argument.matches("[A-Za-z]:\\\\.*")
+                ? "/" + Character.toLowerCase(argument.charAt(0))
+                        + argument.substring(2).replace('\\', '/')
+                : argument;
     }
 
     private static Path pathOf(String url) {

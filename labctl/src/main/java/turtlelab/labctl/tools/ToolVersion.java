@@ -11,6 +11,9 @@ import turtlelab.drivers.exec.LabException;
  * @param version a minor version or an exact one; empty for any
  */
 public record ToolVersion(Tool tool, String version) {
+    /** The etcd of machines that cannot run the one on the host's {@code PATH}. */
+    public static final String DEFAULT_ETCD = "etcd@3.5";
+
     private static final Pattern NAME =
             Pattern.compile("(etcd|kubernetes)(?:@v?(\\d{1,3}\\.\\d{1,3}(?:\\.\\d{1,3})?))?");
 

@@ -10,10 +10,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.labctl.tools.Platform;
 
 /** Versions that are not packaged here, as scripts that report them. */
 class EtcdBinaryIT {
@@ -85,5 +87,34 @@ class EtcdBinaryIT {
         assertThat(lab.engine()).isEqualTo(Engine.ETCD);
         assertThat(lab.nodes().stream().flatMap(it -> lab.binary(it).stream()))
                 .containsExactly("old/etcd", "new/etcd", "old/etcd");
+    }
+
+    @Test
+    void theEngineOfALabFileMayNameAVersion() {
+        var lab = LabFile.parse("lab.yaml", "driver: vagrant\nengine: etcd@3.5\n");
+        var location =
+                LiveLab.on(lab, new LabFolder(folder.resolve(".lab"))).driver().location(lab.node("turtle1"));
+
+        assertThat(lab.binary(lab.node("turtle3"))).contains("etcd@3.5");
+        assertThat(location.conf()).hasToString("/etc/etcd/etcd.conf");
+        assertThat(location.data()).hasToString("/var/lib/etcd");
+        assertThatThrownBy(() -> LabFile.parse("lab.yaml", "engine: etcd@3.3"))
+                .hasMessageContaining("lab.yaml:1: engine: etcd@3.3: labs support");
+        assertThatThrownBy(() -> LabFile.parse("lab.yaml", "engine: etcd@3.5\nbinary: etcd@3.6"))
+                .hasMessageContaining("lab.yaml:2: binary:");
+    }
+
+    @Test
+    void theMachinesOfAnotherPlatformGetTheirOwnBuild() throws IOException {
+        var guests = new Platform("linux", "s390x");
+        var programs = ProgramLocator.ofThisMachine(Map.of("XDG_CACHE_HOME", folder.toString()));
+        var release = Files.createDirectories(folder.resolve("turtlelab/tools/linux-s390x/etcd-3.6.13"));
+
+        assertThat(programs.etcdFor(guests, Optional.of("etcd@3.6")))
+                .isEqualTo(new EtcdBinary(release.resolve("etcd"), "3.6.13", 6));
+        assertThatThrownBy(() -> programs.etcdFor(guests, Optional.empty()))
+                .hasMessageContaining("tools install etcd@3.5 --for-machines");
+        assertThatThrownBy(() -> programs.etcdFor(guests, Optional.of("bin/etcd")))
+                .hasMessageContaining("name a version");
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -50,7 +51,7 @@ class DriverTableTest {
         var rows = new ArrayList<String>();
         rows.add("feature | `" + String.join("` | `", DRIVERS) + "`");
         rows.add("---" + " | ---".repeat(DRIVERS.size()));
-        rows.add(row("`--engine etcd`", lab -> !lab.driver().hasInstalledDaemon()));
+        rows.add(row("`--engine etcd`", lab -> LabEngine.isEtcdPossibleOn(lab.driver())));
         rows.add(row("`up --from`", lab -> RestoreAction.isPossibleOn(lab.driver())));
         rows.add(row(
                 "Raft logs in `view`",

@@ -1,10 +1,5 @@
 package turtlelab.drivers.machine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.common.text.Printable;
@@ -26,14 +21,9 @@ public record MachineDiagnosis(List<String> fixes, List<String> evidence) {
         evidence = List.copyOf(evidence);
     }
 
-    /** The command that runs the script. It carries the text, since machines do not have it. */
+    /** The command that runs the script. */
     public static ShellCommand command() {
-        try (var script = MachineDiagnosis.class.getResourceAsStream("diagnose.sh")) {
-            var text = new String(requireNonNull(script).readAllBytes(), UTF_8);
-            return ShellCommand.of("/bin/sh", "-c", text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return GuestScript.command("diagnose.sh");
     }
 
     /**

@@ -42,7 +42,7 @@ public interface MachineDriver extends Driver {
 
     @Override
     default NodeLocation location(NodeSpec node) {
-        return SystemdUnit.location(node.vm());
+        return unit().location(node.vm());
     }
 
     @Override
@@ -62,13 +62,13 @@ public interface MachineDriver extends Driver {
 
     @Override
     default Optional<NodeProcess> process(NodeSpec node) {
-        return SystemdUnit.process(shell(node));
+        return unit().process(shell(node));
     }
 
     /** Uses a single SSH command: each takes resources that a starting daemon may need. */
     @Override
     default NodeState nodeState(NodeSpec node) {
-        return SystemdUnit.nodeState(shell(node));
+        return unit().nodeState(shell(node));
     }
 
     /** The same as the SSH connect timeout: some machines are emulated. */
@@ -84,6 +84,6 @@ public interface MachineDriver extends Driver {
 
     @Override
     default ShellCommand log(NodeSpec node, int lines, boolean follow) {
-        return SystemdUnit.log(lines, follow);
+        return unit().log(lines, follow);
     }
 }

@@ -19,33 +19,51 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 
 /**
- * The systemd unit {@code turtled} on a node's machine, which only labctl starts.
+ * The systemd unit of the daemon on a node's machine, which only labctl starts.
  *
  * @param state the lab's state directory, for start-up logs
+ * @param name {@code turtled} or {@code etcd}, which also names its user and its folders
  */
-public record SystemdUnit(Path state) {
-    private static final String NAME = "turtled";
-    private static final NodePath SETTINGS = new NodePath("/etc/turtled");
+public record SystemdUnit(Path state, String name) {
+    private static final String TURTLED = "turtled";
+    private static final String ETCD = "etcd";
 
     /** Read by the unit at start-up, before the administrator's settings. */
     private static final String ENVIRONMENT = "lab.env";
 
-    private static final NodePath STAMP = SETTINGS.resolve("provisioned");
-    private static final String PROBE_SCRIPT = "pid=$(systemctl show --property=MainPID --value %s)".formatted(NAME)
+    private static final String PROBE_SCRIPT = "pid=$(systemctl show --property=MainPID --value %s)"
             + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status";
 
     private static final int NO_SUCH_UNIT = 5;
     private static final int NO_STAMP = 9;
+    private static final int OTHER_DATA = 10;
+
+    /** The unit of turtled. */
+    public SystemdUnit(Path state) {
+        this(state, TURTLED);
+    }
+
+    public boolean isEtcd() {
+        return name.equals(ETCD);
+    }
+
+    private NodePath settings() {
+        return new NodePath("/etc/" + name);
+    }
+
+    private NodePath stamp() {
+        return settings().resolve("provisioned");
+    }
 
     /** The location of a node on the machine with this address. */
-    public static NodeLocation location(String address) {
+    public NodeLocation location(String address) {
         return new NodeLocation(
                 address,
                 List.of("localhost"),
-                SETTINGS.resolve("turtled.conf"),
-                new NodePath("/var/lib/turtled"),
+                settings().resolve(name + ".conf"),
+                new NodePath("/var/lib/" + name),
                 new NodePath("/var/log/journal"),
-                STAMP);
+                stamp());
     }
 
     /**
@@ -56,14 +74,21 @@ public record SystemdUnit(Path state) {
      * @throws LabException if the unit is missing, or with the diagnosis if it does not start
      */
     public void launch(NodeSpec node, Shell shell, ShellCommand daemon) {
-        var start = "{ [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
+        var other = isEtcd() ? TURTLED : ETCD;
+        var start = "[ ! -e /etc/%5$s/provisioned ] || [ ! -e /var/lib/%5$s/member ] || exit %6$d;"
+                + " { [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
                 + " timeout 60 systemctl start %1$s; end=$?; [ $end -ne 0 ] || { echo %1$s: started; exit; };"
                 + " systemctl status --no-pager --lines=20 %1$s; [ $end -eq 124 ] || exit $end";
         var environment = ShellCommand.of(daemon.environmentLines()).commandLine();
-        var script = start.formatted(NAME, SETTINGS, ENVIRONMENT, environment);
+        var script = start.formatted(name, settings(), ENVIRONMENT, environment, other, OTHER_DATA);
         var output = shell.run(ShellCommand.of("/bin/sh", "-c", script));
         append(startLog(node), output);
-        if (output.exitCode() == NO_SUCH_UNIT) {
+        if (output.exitCode() == OTHER_DATA) {
+            throw LabException.refused(("%s has the data of %s, which %s cannot use: save a snapshot,"
+                            + " run `labctl down`, and create the lab again with `labctl up --from FILE`")
+                    .formatted(node.name(), other, name));
+        }
+        if (output.exitCode() == NO_SUCH_UNIT && !isEtcd()) {
             throw LabException.unavailable(("the machine %s has no turtled: its image was made without it;"
                             + " run bootstrap/install.sh there, or `labctl down` and `up`")
                     .formatted(node.name()));
@@ -103,13 +128,14 @@ public record SystemdUnit(Path state) {
     }
 
     /** The daemon, if running. */
-    public static Optional<NodeProcess> process(Shell shell) {
-        return parse(shell.run(ShellCommand.of("/bin/sh", "-c", PROBE_SCRIPT)).out());
+    public Optional<NodeProcess> process(Shell shell) {
+        return parse(shell.run(ShellCommand.of("/bin/sh", "-c", PROBE_SCRIPT.formatted(name)))
+                .out());
     }
 
     /** Whether the machine is provisioned and its daemon is running. */
-    static NodeState nodeState(Shell shell) {
-        var probe = "[ -e %s ] || exit %d; %s".formatted(STAMP, NO_STAMP, PROBE_SCRIPT);
+    NodeState nodeState(Shell shell) {
+        var probe = "[ -e %s ] || exit %d; %s".formatted(stamp(), NO_STAMP, PROBE_SCRIPT.formatted(name));
         var output = shell.run(ShellCommand.of("/bin/sh", "-c", probe));
         return new NodeState(output.exitCode() != NO_STAMP, parse(output.out()));
     }
@@ -130,15 +156,15 @@ public record SystemdUnit(Path state) {
      * The settings that the daemon was started with, or would start with, as {@code KEY=value}
      * lines. Its environment comes last, since it overrides the file.
      */
-    public static String effectiveSettings(Shell shell) {
-        var read = "cat /run/turtled/turtled.conf || cat /etc/turtled/turtled.conf; echo; pid=$(systemctl show"
-                + " --property=MainPID --value turtled); tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
-        return shell.run(ShellCommand.of("/bin/sh", "-c", read)).out();
+    public String effectiveSettings(Shell shell) {
+        var read = "cat /run/%1$s/%1$s.conf || cat /etc/%1$s/%1$s.conf; echo; pid=$(systemctl show"
+                + " --property=MainPID --value %1$s); tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
+        return shell.run(ShellCommand.of("/bin/sh", "-c", read.formatted(name))).out();
     }
 
     /** The command that writes the last lines of its log. */
-    public static ShellCommand log(int lines, boolean follow) {
-        var read = "journalctl --unit=%s --output=cat --no-pager --lines=%d".formatted(NAME, lines);
+    public ShellCommand log(int lines, boolean follow) {
+        var read = "journalctl --unit=%s --output=cat --no-pager --lines=%d".formatted(name, lines);
         return ShellCommand.of("/bin/sh", "-c", follow ? read + " --follow" : read);
     }
 }

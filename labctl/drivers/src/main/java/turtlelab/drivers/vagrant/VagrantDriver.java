@@ -13,7 +13,7 @@ import turtlelab.drivers.machine.SystemdUnit;
 
 /**
  * A driver that runs nodes as virtual machines, defined and provisioned by the Vagrantfile next to
- * {@code lab.yaml}. The daemon is the systemd unit {@code turtled}, which only labctl starts.
+ * {@code lab.yaml}. The daemon is the systemd unit {@code turtled} or {@code etcd}, which only labctl starts.
  * Machines created by a plain {@code vagrant up} are adopted.
  */
 public final class VagrantDriver implements MachineDriver {
@@ -40,6 +40,17 @@ public final class VagrantDriver implements MachineDriver {
         this.guestProvider = environment.getOrDefault("LAB_PROVIDER", "");
         this.unit = new SystemdUnit(folder);
         this.vagrant = new VagrantCli(folder, environment);
+    }
+
+    private VagrantDriver(VagrantDriver machines, SystemdUnit unit) {
+        this.guestProvider = machines.guestProvider;
+        this.unit = unit;
+        this.vagrant = machines.vagrant;
+    }
+
+    /** The same machines, with the daemon of this name. */
+    public VagrantDriver withDaemon(String name) {
+        return new VagrantDriver(this, new SystemdUnit(unit.state(), name));
     }
 
     @Override

@@ -6,7 +6,6 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -20,14 +19,13 @@ final class BinaryOption {
             description = "The etcd to run, 3.4 to 3.7, or etcd@VERSION (at first: the one on the PATH).")
     private String binary = "";
 
-    /** Takes the version that {@code --engine} names, and offers to download it. */
+    /** Takes the version that {@code --engine} names. */
     void resolve(LabOptions options) {
         var named = options.engineChoice().binary();
         if (named.isPresent() && isGiven() && !named.get().equals(binary)) {
             throw OptionValues.invalid("--engine %s names a program too: leave out --binary".formatted(named.get()));
         }
         binary = named.orElse(binary);
-        new ToolOffer(options.session()).requireEtcd(binary);
     }
 
     boolean isGiven() {
@@ -40,7 +38,8 @@ final class BinaryOption {
             return lab;
         }
         if (lab.engine() != Engine.ETCD) {
-            throw OptionValues.invalid("--binary chooses a real etcd: create the lab with --engine etcd");
+            throw OptionValues.invalid("--binary chooses a real etcd: create the lab with --engine etcd,"
+                    + " and keep existing data with `labctl ctl snapshot save FILE` and `up --from FILE`");
         }
         return lab.withBinary(
                 nodes,

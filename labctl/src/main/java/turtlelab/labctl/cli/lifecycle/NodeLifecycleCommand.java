@@ -9,6 +9,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.ExitCodes;
@@ -44,7 +45,7 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
     public final Integer call() throws InterruptedException {
         var lab = options.existing();
         var nodes = NodeArguments.named(lab, names);
-        prepare(options);
+        prepare(options, lab.spec(), nodes);
         try (var progress = options.session().progress(interruptHint)) {
             options.updateHeap(lab, progress);
             act(lab, nodes, progress, timeout.limit(lab));
@@ -53,7 +54,7 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
     }
 
     /** Runs before the progress display, and so may ask the user. */
-    void prepare(LabOptions labOptions) {}
+    void prepare(LabOptions labOptions, LabSpec lab, List<NodeSpec> nodes) {}
 
     abstract void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException;

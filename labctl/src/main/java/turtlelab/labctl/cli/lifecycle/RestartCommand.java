@@ -9,6 +9,8 @@ import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.SetOptions;
+import turtlelab.labctl.cli.support.ToolOffer;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.provider.LabProvider;
@@ -45,8 +47,9 @@ public final class RestartCommand extends NodeLifecycleCommand {
     }
 
     @Override
-    void prepare(LabOptions labOptions) {
+    void prepare(LabOptions labOptions, LabSpec lab, List<NodeSpec> nodes) {
         binary.resolve(labOptions);
+        new ToolOffer(session()).requireEtcd(binary.applyTo(lab, nodes, session()));
     }
 
     @Override

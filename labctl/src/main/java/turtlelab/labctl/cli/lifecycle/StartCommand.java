@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.ToolOffer;
+import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
@@ -35,6 +38,11 @@ public final class StartCommand extends NodeLifecycleCommand {
 
     public StartCommand() {
         super("Started nodes keep running: `labctl start` continues, `labctl status` shows them.");
+    }
+
+    @Override
+    void prepare(LabOptions labOptions, LabSpec lab, List<NodeSpec> nodes) {
+        new ToolOffer(session()).requireEtcd(lab);
     }
 
     @Override

@@ -112,6 +112,9 @@ public final class UpCommand implements Callable<Integer> {
         var lab = binary.toCreate(set.toCreate(secured(options.toCreate(count.or(nodes)))), options.session());
         var session = options.session();
         new ToolOffer(session).requireEtcd(lab.spec());
+        if (from != null && lab.spec().engine() == Engine.ETCD) { // the host restores it, with its own build
+            lab.spec().binary(lab.spec().nodes().getFirst()).ifPresent(new ToolOffer(session)::requireEtcd);
+        }
         try (var progress = session.progress(INTERRUPT_HINT)) {
             options.updateHeap(lab, progress);
             SetOptions.warnings(lab.spec(), session.environment()).forEach(progress::note);

@@ -1,7 +1,7 @@
 package turtlelab.labctl.cli.support;
 
-import java.util.Set;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.provider.CliSession;
@@ -13,9 +13,17 @@ import turtlelab.labctl.tools.ToolVersion;
 public record ToolOffer(CliSession session) {
     /** Returns whether the tool is there, or was installed with the user's consent. */
     public boolean offer(ToolVersion tool) {
+        return offer(tool, Platform.ofHost());
+    }
+
+    private boolean offer(ToolVersion tool, Platform platform) {
+        var programs = session.context().programLocator();
+        boolean isInstalled = platform.isHost()
+                ? programs.find(tool).isPresent()
+                : programs.findEtcdFor(platform, tool).isPresent();
         try {
-            return session.context().programLocator().find(tool).isPresent()
-                    || new ToolInstaller(session.environment(), session.streams(), Platform.ofHost())
+            return isInstalled
+                    || new ToolInstaller(session.environment(), session.streams(), platform)
                             .install(tool.toRelease(), "");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -25,15 +33,25 @@ public record ToolOffer(CliSession session) {
 
     /** Installs the etcd of this name, if it is a version and missing. */
     public void requireEtcd(String binary) {
-        if (ToolVersion.namesEtcd(binary) && !offer(ToolVersion.parse(binary))) {
-            throw ProgramLocator.notInstalled(binary);
+        requireEtcd(binary, Platform.ofHost());
+    }
+
+    /** The same in the build for a platform. */
+    public void requireEtcd(String binary, Platform platform) {
+        if (ToolVersion.namesEtcd(binary) && !offer(ToolVersion.parse(binary), platform)) {
+            throw ProgramLocator.notInstalled(binary, platform);
         }
     }
 
     /** Installs the versions that a lab of etcd names. */
     public void requireEtcd(LabSpec lab) {
         if (lab.engine() == Engine.ETCD) {
-            Set.copyOf(lab.binaries().values()).forEach(this::requireEtcd);
+            var platform = LabEngine.platformOf(lab);
+            var byDefault = platform.isHost() ? "" : ToolVersion.DEFAULT_ETCD;
+            lab.nodes().stream()
+                    .map(it -> lab.binary(it).orElse(byDefault))
+                    .distinct()
+                    .forEach(it -> requireEtcd(it, platform));
         }
     }
 }

@@ -13,6 +13,7 @@ import turtlelab.common.host.UserShell;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.EtcdBinary;
+import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabProvider;
@@ -78,10 +79,12 @@ public final class EnvCommand implements Callable<Integer> {
     }
 
     private static Optional<Path> findEtcdctl(LiveLab lab) {
-        return lab.engine()
-                .etcd(lab.spec().nodes().getFirst())
+        var etcd = lab.engine().etcd(lab.spec().nodes().getFirst());
+        var version =
+                new ToolVersion(Tool.ETCD, etcd.map(it -> "3." + it.minor()).orElse("3.5"));
+        return etcd.filter(_ -> LabEngine.platformOf(lab.spec()).isHost())
                 .map(EtcdBinary::path)
-                .or(() -> lab.programs().find(new ToolVersion(Tool.ETCD, "3.5")))
+                .or(() -> lab.programs().find(version))
                 .map(it -> it.resolveSibling("etcdctl"))
                 .filter(Files::isExecutable);
     }

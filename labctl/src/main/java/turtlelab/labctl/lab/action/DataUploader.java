@@ -18,7 +18,7 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReport
     private static final Duration PACK_TIMEOUT = Duration.ofHours(1);
 
     private static final String UNPACK = "umask 077 && rm -rf \"$0/restoring\" && mkdir -p \"$0/restoring\""
-            + " && tar -C \"$0/restoring\" -xf - && chown -R turtled: \"$0\" && sync";
+            + " && tar -C \"$0/restoring\" -xf - && chown -R \"$1:\" \"$0\" && sync";
     private static final String COMMIT = "cd \"$0\" && mv restoring/member . && rmdir restoring && sync";
 
     /**
@@ -55,6 +55,10 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReport
 
     private ShellCommand script(NodeSpec node, String script) {
         return ShellCommand.of(
-                "/bin/sh", "-c", script, machines.location(node).data().toString());
+                "/bin/sh",
+                "-c",
+                script,
+                machines.location(node).data().toString(),
+                machines.unit().name());
     }
 }

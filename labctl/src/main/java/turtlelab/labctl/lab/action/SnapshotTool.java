@@ -66,7 +66,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
 
     private Path program() {
         return lab.engine()
-                .etcd(lab.spec().nodes().getFirst())
+                .etcdOfHost(lab.spec().nodes().getFirst())
                 .map(it -> toolBeside(it.path()))
                 .orElseGet(() -> lab.programs().daemon(Engine.TURTLED));
     }

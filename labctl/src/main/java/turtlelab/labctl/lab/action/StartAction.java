@@ -52,6 +52,7 @@ public final class StartAction {
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         var states = probeMachines();
         checkAllProvisioned(states);
+        InParallel.forEach(nodes, node -> lab.engine().install(node, progress));
         applySettingsOnce();
         InParallel.forEach(nodes, lab::secure); // machines provision themselves
 

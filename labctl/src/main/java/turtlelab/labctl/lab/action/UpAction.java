@@ -107,6 +107,7 @@ public final class UpAction {
     }
 
     private void provision(NodeSpec node) {
+        lab.engine().install(node, progress);
         lab.provision(node, BootstrapConfig.newCluster(lab.spec(), lab.driver()));
         progress.stage(node.name(), "provisioned");
     }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Engine;
@@ -45,6 +46,7 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
                 nodes.stream().flatMap(it -> after.etcd(it).stream()).distinct().toList()) {
             refuse(new ClusterVersion(before, progress).findObstacle(program), NOTHING_STOPPED);
         }
+        InParallel.forEach(nodes, node -> after.install(node, progress));
         after.checkChange(lab.spec(), nodes);
         if (!hadV2 && nodes.stream().anyMatch(after::servesV2)) {
             throw LabException.refused("etcd 3.6 panics on a v2 request: finish the downgrade, and set enable-v2 then");

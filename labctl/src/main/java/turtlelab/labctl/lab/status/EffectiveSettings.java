@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.drivers.machine.SystemdUnit;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 
@@ -36,7 +35,7 @@ public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
             return Optional.empty();
         }
         try {
-            var conf = NodeConf.parse(SystemdUnit.effectiveSettings(machines.shell(node)));
+            var conf = NodeConf.parse(machines.unit().effectiveSettings(machines.shell(node)));
             return Optional.of(settings.flagsIn(conf.settings(), node.name()));
         } catch (MachineLostException _) {
             return Optional.empty();
