@@ -135,7 +135,14 @@ class EtcdUpgradeIT {
             lab.succeed("up 1 --engine " + version);
             long before = client(lab, 1).status().orThrow().commitIndex();
             lab.script("labctl status; labctl doctor; labctl labs; labctl up");
-            assertThat(lab.succeed("view --json --for 3s")).contains("turtle1", "leader");
+            var view = lab.start("view --json --for 150s");
+            try {
+                lab.awaitOutput("\"leader\"");
+                assertThat(lab.output()).doesNotContain("unexpected error");
+            } finally {
+                view.destroy();
+                lab.finish(view);
+            }
             assertThat(client(lab, 1).status().orThrow().commitIndex()).isEqualTo(before);
         }
     }

@@ -92,8 +92,8 @@ public final class LabSteps {
 
     @StepDoc(
             order = 10,
-            value =
-                    "\"cluster is healthy\", \"cluster is degraded\" or, without a healthy quorum, \"cluster is unhealthy\".")
+            value = "\"cluster is healthy\", \"cluster is degraded\" or,"
+                    + " without a healthy quorum, \"cluster is unhealthy\".")
     @Then("within {limit} the health check reports {string}")
     public void theHealthCheckReports(Duration limit, String summary) {
         Expect.within(limit, theOperator(), TheHealth.ofCluster(), is(summary));

@@ -135,9 +135,9 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     private LabSpec checked(LabSpec existing) {
         if (engine.isPresent() && engine.get() != existing.engine()) {
-            throw LabException.refused(
-                    conflict("engine " + existing.engine()).getMessage()
-                            + ". To keep the keys, run `labctl ctl snapshot save FILE` before, and `labctl up --from FILE` after");
+            throw LabException.refused(conflict("engine " + existing.engine()).getMessage()
+                    + ". To keep the keys, run `labctl ctl snapshot save FILE` before,"
+                    + " and `labctl up --from FILE` after");
         }
         if (driver.isPresent() && !driver.get().equals(existing.driver())) {
             throw conflict("driver " + existing.driver());

@@ -8,6 +8,8 @@ public enum EtcdFeature {
     V2_API("3.4.0", "3.6.0"),
     /** Bootstrapping with {@code --discovery}. */
     V2_DISCOVERY("3.4.0", "3.7.0"),
+    /** It reads the entries in the format of v2 that 3.5 writes at each start, even with the v2 API off. */
+    V2_LOG_ENTRIES("3.4.0", "3.7.0"),
     /** With the v2 API off, {@code /health} writes nothing. */
     V3_HEALTH("3.5.0"),
     PRE_VOTE_BY_DEFAULT("3.5.0"),

@@ -186,7 +186,8 @@ public final class UpCommand implements Callable<Integer> {
     private static String describeV2(LiveLab lab) {
         return lab.spec().engine() == Engine.ETCD
                         && lab.engine().explainMissingV2().isEmpty()
-                ? "Unlike etcd's default, v2 is on, so there is no /livez or /readyz: --set enable-v2=false turns it off.\n"
+                ? "Unlike etcd's default, v2 is on, so there is no /livez or /readyz:"
+                        + " --set enable-v2=false turns it off.\n"
                 : "";
     }
 

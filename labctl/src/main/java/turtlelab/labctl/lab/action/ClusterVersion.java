@@ -66,7 +66,8 @@ record ClusterVersion(LiveLab lab, ProgressReporter progress) {
         progress.note(
                 await(() -> isEverywhere(minor) && !isDowngrading(tells), minor)
                         ? "the cluster version is 3." + minor
-                        : "the cluster version is not 3.%d yet; if a downgrade is enabled, run `labctl ctl downgrade cancel`"
+                        : ("the cluster version is not 3.%d yet;"
+                                        + " if a downgrade is enabled, run `labctl ctl downgrade cancel`")
                                 .formatted(minor));
     }
 

@@ -40,7 +40,7 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
         boolean hadV2 = before.engine().has(EtcdFeature.V2_API);
         boolean hasV2 = planned.engine().has(EtcdFeature.V2_API);
         // After a downgrade v2 stays off, or only the node that came last would serve it.
-        var base = hadV2 == hasV2 ? lab.spec() : DisableV2Action.withoutV2(lab.spec());
+        var base = hadV2 == hasV2 ? lab.spec() : V2Migration.withoutV2(lab.spec());
         var after = lab.withSpec(change.apply(base)).engine();
         for (var program :
                 nodes.stream().flatMap(it -> after.etcd(it).stream()).distinct().toList()) {
@@ -51,10 +51,13 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
         if (!hadV2 && nodes.stream().anyMatch(after::servesV2)) {
             throw LabException.refused("etcd 3.6 panics on a v2 request: finish the downgrade, and set enable-v2 then");
         }
-        if (!hasV2
-                && before.engine().mayHaveV2Requests()
-                && lab.spec().nodes().stream().anyMatch(lab::hasWal)) {
-            disableV2(new DisableV2Action(before, progress, timeout), nodes);
+        if (!hasV2 && lab.spec().nodes().stream().anyMatch(lab::hasWal)) {
+            var migration = new V2Migration(before, progress, timeout);
+            if (before.engine().mayHaveV2Requests()) {
+                disableV2(migration, nodes);
+            } else if (before.engine().has(EtcdFeature.V2_LOG_ENTRIES) && !after.has(EtcdFeature.V2_LOG_ENTRIES)) {
+                coverOldEntries(migration, nodes);
+            }
         }
         if (!base.equals(lab.spec())) {
             lab.reconfigure(base);
@@ -70,22 +73,41 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
         }
     }
 
-    private void disableV2(DisableV2Action action, List<NodeSpec> upgraded) throws InterruptedException {
-        refuse(action.findObstacle(), NOTHING_STOPPED);
-        if (force && !action.canRun()) {
+    private void disableV2(V2Migration migration, List<NodeSpec> upgraded) throws InterruptedException {
+        refuse(migration.findObstacle(), NOTHING_STOPPED);
+        if (force && !migration.canRun()) {
             return;
         }
-        var members = new ClusterProbe(lab)
-                .probeRoles().memberNodes().stream().map(NodeReport::node).toList();
-        var obstacle = action.run(order(members));
-        boolean goesOn = obstacle.isEmpty() || force;
-        for (var node : order(members)) {
-            if (!goesOn || !upgraded.contains(node)) { // ends its frequent snapshots
+        var obstacle = migration.disableV2(orderMembers());
+        endFrequentSnapshots(obstacle.isEmpty() || force ? upgraded : List.of());
+        refuse(obstacle, "No node was upgraded");
+    }
+
+    private void coverOldEntries(V2Migration migration, List<NodeSpec> upgraded) throws InterruptedException {
+        if (!new ClusterProbe(lab).examine().isHealthy()) {
+            refuse(
+                    Optional.of("the upgrade to etcd 3.7 needs all members healthy: see `labctl status`"),
+                    NOTHING_STOPPED);
+            return;
+        }
+        progress.note("etcd 3.7 cannot read log entries of 3.5: first restarting each member to take a Raft snapshot");
+        migration.takeSnapshots(orderMembers());
+        endFrequentSnapshots(upgraded);
+    }
+
+    /** Restarts the members, except those that are about to restart anyway. */
+    private void endFrequentSnapshots(List<NodeSpec> upgraded) throws InterruptedException {
+        for (var node : orderMembers()) {
+            if (!upgraded.contains(node)) {
                 new StopAction(lab, progress, timeout).run(List.of(node));
                 new StartAction(lab, progress, timeout).run(List.of(node));
             }
         }
-        refuse(obstacle, "No node was upgraded");
+    }
+
+    private List<NodeSpec> orderMembers() throws InterruptedException {
+        return order(new ClusterProbe(lab)
+                .probeRoles().memberNodes().stream().map(NodeReport::node).toList());
     }
 
     private void refuse(Optional<String> obstacle, String state) {
@@ -95,7 +117,7 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
         obstacle.ifPresent(it -> progress.note("warning: " + it));
     }
 
-    /** The order of a rolling restart. Nodes that are down come first, so that the quorum holds, and the leader last. */
+    /** The order of a rolling restart: nodes that are down first, so that the quorum holds, and the leader last. */
     public List<NodeSpec> order(List<NodeSpec> nodes) throws InterruptedException {
         return new ClusterProbe(lab)
                 .probeRoles().reports().stream()

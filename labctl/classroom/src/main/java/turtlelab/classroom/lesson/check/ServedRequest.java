@@ -16,9 +16,6 @@ import java.util.regex.Pattern;
  * @param content a key-value request in protobuf text, without values
  */
 public record ServedRequest(String node, String method, boolean ok, String content) {
-    /** The placeholder for an observation without a request. */
-    public static final ServedRequest NONE = new ServedRequest("", "", false, "");
-
     /** The gRPC methods, by the names that lessons use. */
     static final Map<String, String> METHODS = Map.ofEntries(
             Map.entry("get", "Range"),
@@ -42,6 +39,9 @@ public record ServedRequest(String node, String method, boolean ok, String conte
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3}|.)");
 
     private static final Pattern TOKEN = Pattern.compile(QUOTED + "|[{}]|\\s+");
+
+    /** The placeholder for an observation without a request. */
+    public static final ServedRequest NONE = new ServedRequest("", "", false, "");
 
     /** Respells the text of etcd 3.7, which has braces and, depending on the build, two spaces between fields. */
     public ServedRequest {

@@ -19,10 +19,11 @@ import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.EtcdFeature;
 
 /**
- * An action that prepares a cluster for an etcd without the v2 API. Such an etcd refuses v2 data, and panics when it
- * replays a v2 request. So each member restarts with v2 off, and takes a Raft snapshot that covers those requests.
+ * The preparation of a cluster for an etcd that has dropped a part of v2. 3.6 refuses v2 data, and panics when it
+ * replays a v2 request. 3.7 also panics on the entries that 3.5 itself wrote in that format. A Raft snapshot on every
+ * member keeps such entries from being replayed or sent.
  */
-record DisableV2Action(LiveLab lab, ProgressReporter progress, Duration timeout) {
+record V2Migration(LiveLab lab, ProgressReporter progress, Duration timeout) {
     private static final String FLAG = "enable-v2";
     private static final int MAX_NAMED_KEYS = 10;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -59,9 +60,8 @@ record DisableV2Action(LiveLab lab, ProgressReporter progress, Duration timeout)
                     .ifPresent(it -> keys.addAll(it.findValuesAsText("key")));
         }
         return describe(keys)
-                .map(
-                        it -> it
-                                + ". Copy what you need with `labctl ctl put`, and delete each with `labctl ctl rm --recursive KEY`");
+                .map(it -> it + ". Copy what you need with `labctl ctl put`,"
+                        + " and delete each with `labctl ctl rm --recursive KEY`");
     }
 
     boolean canRun() throws InterruptedException {
@@ -70,20 +70,31 @@ record DisableV2Action(LiveLab lab, ProgressReporter progress, Duration timeout)
     }
 
     /**
-     * Restarts the nodes in this order. They take a snapshot every few entries until their next start.
+     * Turns v2 off, and takes the snapshots.
      *
      * @return the v2 data that the API did not list, such as hidden keys and users, as an error
      */
-    Optional<String> run(List<NodeSpec> nodes) throws InterruptedException {
+    Optional<String> disableV2(List<NodeSpec> nodes) throws InterruptedException {
         progress.note(
                 "etcd 3.6 has no v2 API: first restarting each member with enable-v2=false, as the upgrade requires");
         lab.engine().recordV2Requests(true);
         lab.reconfigure(withoutV2(lab.spec()));
+        takeSnapshots(nodes);
+        var data = inspectSnapshot(nodes.getLast(), LIST_V2_DATA)
+                .lines()
+                .map(it -> it.replaceFirst("^\"Path\":\"/(1|2/)", ""))
+                .toList();
+        lab.engine().recordV2Requests(!data.isEmpty());
+        return describe(data).map(it -> it + ". Run `labctl restart --set enable-v2=true`, and delete it");
+    }
+
+    /** Restarts the nodes in this order. They take a snapshot every few entries until their next start. */
+    void takeSnapshots(List<NodeSpec> nodes) throws InterruptedException {
         for (var node : nodes) {
             new StopAction(lab, progress, timeout).run(List.of(node));
             new OneTimeSetting("ETCD_SNAPSHOT_COUNT", "1").start(lab, node, new HealthWaiter(lab, progress, timeout));
         }
-        // A snapshot may lag by one entry. That is no v2 request, since the last node has published its name since.
+        // A snapshot may lag by one entry. That entry is harmless, because the last node has just published its name.
         long index = lab.client(nodes.getLast()).status().orThrow().appliedIndex() - 1;
         for (var node : nodes) {
             if (!Deadline.in(timeout, lab.time()).await(POLL_INTERVAL, () -> hasSnapshot(node, index))) {
@@ -92,12 +103,6 @@ record DisableV2Action(LiveLab lab, ProgressReporter progress, Duration timeout)
                                 .formatted(node.name()));
             }
         }
-        var data = inspectSnapshot(nodes.getLast(), LIST_V2_DATA)
-                .lines()
-                .map(it -> it.replaceFirst("^\"Path\":\"/(1|2/)", ""))
-                .toList();
-        lab.engine().recordV2Requests(!data.isEmpty());
-        return describe(data).map(it -> it + ". Run `labctl restart --set enable-v2=true`, and delete it");
     }
 
     private boolean hasSnapshot(NodeSpec node, long index) {
