@@ -18,7 +18,7 @@ class ClientShellIT {
     void flagsAndSnapshotsStillWorkAndMistakesGetAHint() throws Exception {
         try (var lab = new CommandLineLab(folder)) {
             var output = lab.script("""
-                labctl up 2 --relay none --set enable-v2=false >/dev/null
+                labctl up --relay none --set enable-v2=false >/dev/null
                 eval "$(labctl env)"
                 labctl ctl --endpoints %s put a 1
                 labctl ctl snapshot save b.db

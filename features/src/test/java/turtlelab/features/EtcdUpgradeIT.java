@@ -81,7 +81,7 @@ class EtcdUpgradeIT {
             try {
                 changeTo(lab, "3.6");
                 assertRefused(lab, "restart --binary etcd@3.5", "downgrade enable 3.5");
-                lab.succeed("ctl downgrade enable 3.5");
+                lab.succeed("ctl --command-timeout 60s downgrade enable 3.5");
                 changeTo(lab, "3.5");
                 changeTo(lab, "3.6");
                 changeTo(lab, "3.7");
@@ -119,7 +119,7 @@ class EtcdUpgradeIT {
     void aLabThatBeganOn36IsDowngradedWithoutV2() throws Exception {
         assumeInstalled("etcd@3.5", "etcd@3.6");
         try (var lab = new CommandLineLab(folder)) {
-            lab.script("labctl up --engine etcd@3.6 --tls; labctl ctl downgrade enable 3.5");
+            lab.script("labctl up --engine etcd@3.6 --tls; labctl ctl --command-timeout 60s downgrade enable 3.5");
             assertRefused(lab, "restart --binary etcd@3.5 --set enable-v2=true", "finish the downgrade");
             lab.script("labctl restart turtle1 --binary etcd@3.5; labctl status");
             assertThat(lab.succeed("restart turtle2 turtle3 --binary etcd@3.5")).contains("the cluster version is 3.5");

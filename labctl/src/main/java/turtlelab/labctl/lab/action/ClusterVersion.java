@@ -18,6 +18,11 @@ record ClusterVersion(LiveLab lab, ProgressReporter progress) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+    /** Whether the cluster's version has the feature. The programs decide while no node responds. */
+    boolean has(EtcdFeature feature) {
+        return feature.isIn("3." + fetchMinor().orElseGet(this::lowestMinor) + ".0");
+    }
+
     /** Why this program cannot run in the cluster, with the right procedure. */
     Optional<String> findObstacle(EtcdBinary next) throws InterruptedException {
         var reported = fetchMinor();

@@ -53,7 +53,7 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
         }
         if (!hasV2 && lab.spec().nodes().stream().anyMatch(lab::hasWal)) {
             var migration = new V2Migration(before, progress, timeout);
-            if (before.engine().mayHaveV2Requests()) {
+            if (before.engine().mayHaveV2Requests() && new ClusterVersion(before, progress).has(EtcdFeature.V2_API)) {
                 disableV2(migration, nodes);
             } else if (before.engine().has(EtcdFeature.V2_LOG_ENTRIES) && !after.has(EtcdFeature.V2_LOG_ENTRIES)) {
                 coverOldEntries(migration, nodes);
