@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -102,7 +103,28 @@ public record ClientEndpoints(LiveLab lab) {
     public void close(Collection<String> clients) throws InterruptedException {
         try (var _ = FaultLock.acquire(lab)) {
             write(all().stream().filter(it -> !clients.contains(it.client())).toList());
+            clients.forEach(it -> FileTree.remove(usedMarker(it)));
         }
+    }
+
+    /** Whether anything has been sent to an endpoint of this client. */
+    public boolean wasUsed(String client) {
+        return Files.exists(usedMarker(client));
+    }
+
+    /** Records that for other processes. */
+    public void markUsed(String client) {
+        try {
+            if (!wasUsed(client)) {
+                Files.write(usedMarker(client), new byte[0]);
+            }
+        } catch (IOException _) { // the relay must keep working, and the next connection tries again
+            return;
+        }
+    }
+
+    private Path usedMarker(String client) {
+        return lab.faultDaemon().path().resolve("client-" + client + ".used");
     }
 
     private int assign(String client, NodeSpec node, List<Endpoint> all) {

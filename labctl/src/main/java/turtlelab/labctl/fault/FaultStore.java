@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -28,9 +29,12 @@ public final class FaultStore {
         static final JsonMapper JSON = new JsonMapper();
     }
 
+    private static final int MAX_ENDED = 16;
+
     private final FaultDaemonProcess daemon;
     private final Path file;
     private final Path ack;
+    private final Path ended;
 
     /**
      * The contents of the file.
@@ -51,6 +55,7 @@ public final class FaultStore {
         this.daemon = daemon;
         file = daemon.path().resolve("faults.json");
         ack = daemon.path().resolve("receipt.json");
+        ended = daemon.path().resolve("ended.json");
     }
 
     /** Wall-clock time in milliseconds, the only clock that all readers of the file share. */
@@ -67,6 +72,20 @@ public final class FaultStore {
         return load(file, Contents.class).orElse(new Contents(0, 0, List.of()));
     }
 
+    /** The faults that ended last, for a reader that polls and has missed a short one. */
+    public List<Fault> readEnded() {
+        return List.of(load(ended, Fault[].class).orElse(new Fault[0]));
+    }
+
+    private void recordEnded(List<Fault> before, List<Fault> after) {
+        var all = new ArrayList<>(before);
+        all.removeIf(it -> it.hidden() || after.stream().anyMatch(other -> other.id() == it.id()));
+        if (!all.isEmpty()) {
+            all.addAll(0, readEnded());
+            store(ended, all.subList(Math.max(0, all.size() - MAX_ENDED), all.size()));
+        }
+    }
+
     public boolean hasExpired() {
         return read().faults().stream().anyMatch(it -> it.isDueAt(now()));
     }
@@ -75,6 +94,7 @@ public final class FaultStore {
     long change(UnaryOperator<Stream<Fault>> change) {
         var old = read();
         var faults = change.apply(old.faults().stream()).toList();
+        recordEnded(old.faults(), faults);
         store(
                 file,
                 new Contents(

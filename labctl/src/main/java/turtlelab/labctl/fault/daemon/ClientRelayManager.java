@@ -99,7 +99,13 @@ final class ClientRelayManager {
                             .formatted(address, endpoint.client(), IoErrors.describe(e)),
                     e);
         }
-        return new Relay(socket, clients.upstream(node), _ -> link(endpoint), faultTable, holdQueue);
+        return new Relay(
+                socket,
+                clients.upstream(node),
+                _ -> link(endpoint),
+                faultTable,
+                holdQueue,
+                () -> clients.markUsed(endpoint.client()));
     }
 
     private static RelayLink link(ClientEndpoints.Endpoint endpoint) {

@@ -85,6 +85,11 @@ public record Fault(
         return now >= until;
     }
 
+    /** Whether its healing has begun. */
+    public boolean hasHealingBegun() {
+        return until == HEALING;
+    }
+
     /** Returns a copy that is expired regardless of the clock. */
     public Fault expired() {
         return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, "");

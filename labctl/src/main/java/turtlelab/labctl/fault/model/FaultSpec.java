@@ -127,6 +127,11 @@ public record FaultSpec(
                 || groups.stream().flatMap(List::stream).anyMatch(Set.of("leader", "follower", "followers")::contains);
     }
 
+    /** The fault as it can be parsed again, without {@code for} and {@code force}. */
+    public String describe() {
+        return describe(groups);
+    }
+
     /** Describes the fault, with these nodes in place of roles. */
     String describe(List<List<String>> nodes) {
         var tokens = new ArrayList<>(List.of(

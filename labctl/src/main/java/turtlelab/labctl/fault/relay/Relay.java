@@ -20,6 +20,7 @@ public final class Relay implements AutoCloseable {
     private final Function<InetSocketAddress, RelayLink> links;
     private final LinkFaultTable faultTable;
     private final MessageHoldQueue holdQueue;
+    private final Runnable onData;
     private final Set<RelayConnection> connections = ConcurrentHashMap.newKeySet();
 
     /**
@@ -34,6 +35,18 @@ public final class Relay implements AutoCloseable {
             Function<InetSocketAddress, RelayLink> links,
             LinkFaultTable faultTable,
             MessageHoldQueue holdQueue) {
+        this(listener, upstream, links, faultTable, holdQueue, () -> {});
+    }
+
+    /** The same with a hook that runs when a connection brings its first bytes. */
+    public Relay(
+            ServerSocketChannel listener,
+            InetSocketAddress upstream,
+            Function<InetSocketAddress, RelayLink> links,
+            LinkFaultTable faultTable,
+            MessageHoldQueue holdQueue,
+            Runnable onData) {
+        this.onData = onData;
         this.listener = listener;
         this.upstream = upstream;
         this.links = links;
@@ -63,7 +76,7 @@ public final class Relay implements AutoCloseable {
             return;
         }
         var address = (InetSocketAddress) client.getRemoteAddress();
-        var connection = new RelayConnection(client, () -> links.apply(address));
+        var connection = new RelayConnection(client, () -> links.apply(address), onData);
         connections.add(connection);
         Thread.ofPlatform().daemon().name("relay-downstream").start(() -> serve(connection));
     }

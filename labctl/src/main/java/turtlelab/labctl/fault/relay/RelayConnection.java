@@ -21,9 +21,11 @@ final class RelayConnection {
     private final SocketChannel client;
     private final SocketChannel node;
     private final Supplier<RelayLink> linkResolver;
+    private final Runnable onData;
     private @Nullable RelayLink link;
 
-    RelayConnection(SocketChannel client, Supplier<RelayLink> linkResolver) throws IOException {
+    RelayConnection(SocketChannel client, Supplier<RelayLink> linkResolver, Runnable onData) throws IOException {
+        this.onData = onData;
         this.client = client;
         this.linkResolver = linkResolver;
         this.node = SocketChannel.open(StandardProtocolFamily.INET);
@@ -79,7 +81,7 @@ final class RelayConnection {
 
     private void pump(RelayPump pump, FrameInterceptor interceptor) {
         try {
-            pump.run(interceptor);
+            pump.run(interceptor, onData);
         } catch (IOException | InterruptedException _) {
             reset();
         }

@@ -59,10 +59,18 @@ final class RelayPump implements RelaySink {
      * @throws IOException when the connection is lost
      */
     void run(Handler handler) throws IOException, InterruptedException {
+        run(handler, () -> {});
+    }
+
+    /** The same with a hook that runs before the first bytes are forwarded. */
+    void run(Handler handler, Runnable onData) throws IOException, InterruptedException {
         var bytes = ByteBuffer.allocate(BUFFER);
         try {
             try (handler) {
-                while (from.read(bytes.clear()) >= 0) {
+                for (boolean isFirst = true; from.read(bytes.clear()) >= 0; isFirst = false) {
+                    if (isFirst) {
+                        onData.run();
+                    }
                     handler.handle(bytes.flip());
                 }
             }

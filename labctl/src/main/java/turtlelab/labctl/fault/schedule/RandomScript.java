@@ -96,6 +96,16 @@ public record RandomScript(long seed, Duration length, Voters voters, Predicate<
         return text.toString();
     }
 
+    /** A fault of any strength that this cluster can take. */
+    Optional<String> pickAny(RandomGenerator random) {
+        return pick(List.of(DISRUPTIVE, SEVERE, OTHERS).get(random.nextInt(3)), random);
+    }
+
+    /** A fault that should cause no election. */
+    Optional<String> pickMild(RandomGenerator random) {
+        return pick(MILD, random);
+    }
+
     private Optional<String> pick(List<String> faults, RandomGenerator random) {
         var candidates = faults.stream()
                 .filter(it -> supported.test(FaultSpec.parse(it)) && fits(FaultSpec.parse(it)))

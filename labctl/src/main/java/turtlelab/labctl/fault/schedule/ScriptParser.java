@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import turtlelab.checker.workload.Workload;
 import turtlelab.common.text.GoDuration;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 
@@ -17,19 +18,20 @@ import turtlelab.labctl.fault.model.InvalidFaultException;
  * A parser for fault scripts. The format is YAML with one key per line, but it is parsed by line:
  * two faults may have the same time, and a YAML parser would keep only the last.
  */
-final class ScriptParser {
+public final class ScriptParser {
 
     private static final Pattern LINE =
-            Pattern.compile("(?i)(?:- +)?(?:at +(.+?)|(about|workload)) *: *[\"'“‘]?(.+?)[\"'”’]?");
+            Pattern.compile("(?i)(?:- +)?(?:at +(.+?)|(about|workload|clock)) *: *[\"'“‘]?(.+?)[\"'”’]?");
 
     private final List<FaultScript.Step> steps = new ArrayList<>();
     private final Set<Workload> workloads = EnumSet.noneOf(Workload.class);
     private String about = "";
+    private boolean hasRealClock;
 
     private ScriptParser() {}
 
     /** Parses a script; throws a {@link LabException} with the name and line of the first error. */
-    static FaultScript parse(String name, String text) {
+    public static FaultScript parse(String name, String text) {
         var script = new ScriptParser();
         var lines = text.replaceAll("\\h", " ").lines().toList();
         for (int i = 0; i < lines.size(); i++) {
@@ -43,7 +45,7 @@ final class ScriptParser {
         if (script.steps.isEmpty()) {
             throw new InvalidFaultException(name + " has no line such as `at 10s: isolate leader, for 5s`");
         }
-        return new FaultScript(name, script.about, script.workloads, script.steps);
+        return new FaultScript(name, script.about, script.workloads, script.steps, script.hasRealClock);
     }
 
     private void parseLine(String text, String location) {
@@ -60,9 +62,12 @@ final class ScriptParser {
             steps.add(new FaultScript.Step(
                     location,
                     time(line.group(1)),
-                    value.equalsIgnoreCase("heal") ? Optional.empty() : Optional.of(FaultSpec.parse(value))));
+                    value.equalsIgnoreCase("heal") ? Optional.empty() : Optional.of(parseFault(value))));
         } else if (line.group(2).equalsIgnoreCase("about")) {
             about = value;
+        } else if (line.group(2).equalsIgnoreCase("clock")) {
+            hasRealClock = InvalidFaultException.oneOf("clock", value, List.of("real", "pausing"))
+                    .equals("real");
         } else {
             Pattern.compile("[\\w-]+")
                     .matcher(value)
@@ -70,6 +75,14 @@ final class ScriptParser {
                     .forEach(it -> workloads.add(
                             InvalidFaultException.oneOf("workload", it.group(), List.of(Workload.values()))));
         }
+    }
+
+    private static FaultSpec parseFault(String text) {
+        if (!text.toLowerCase(Locale.ROOT).startsWith(FaultScript.STOP + " ")) {
+            return FaultSpec.parse(text);
+        }
+        var kill = FaultSpec.parse("kill" + text.substring(FaultScript.STOP.length()));
+        return new FaultSpec(kill.kind(), FaultScript.STOP, kill.groups(), kill.amount(), kill.options());
     }
 
     private static Duration time(String text) {

@@ -1,16 +1,18 @@
 package turtlelab.labctl.fault.schedule;
 
 import java.time.Duration;
+import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * A runner for fault scripts. Its clock pauses while a fault is injected or healed, so that a slow
- * node start does not make consecutive faults overlap.
+ * node start does not make consecutive faults overlap. A script with {@code clock: real} keeps its times instead.
  */
 public final class ScriptRunner {
 
@@ -19,9 +21,8 @@ public final class ScriptRunner {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    private final LiveLab lab;
-    private final FaultInjector faultInjector;
-    private final FaultStore store;
+    private final Clock time;
+    private final ScriptTarget target;
     private final Runnable onPoll;
 
     /**
@@ -29,54 +30,80 @@ public final class ScriptRunner {
      * run.
      */
     public ScriptRunner(LiveLab lab, Runnable onPoll) {
-        this.lab = lab;
-        this.faultInjector = new FaultInjector(lab, ProgressReporter.silent());
-        this.store = new FaultStore(lab.faultDaemon());
+        this(
+                lab.time(),
+                new LabTarget(new FaultInjector(lab, ProgressReporter.silent()), new FaultStore(lab.faultDaemon())),
+                onPoll);
+    }
+
+    /** The same for another target than a lab. */
+    public ScriptRunner(Clock time, ScriptTarget target, Runnable onPoll) {
+        this.time = time;
+        this.target = target;
         this.onPoll = onPoll;
     }
 
     /** Runs until the script's end or the deadline, and always heals the script's faults. */
     public void run(FaultScript script, boolean force, Deadline end) throws InterruptedException {
         try {
+            long start = time.nanos();
             var now = Duration.ZERO;
             for (var step : script.steps()) {
-                waitFor(step.at().minus(now), end);
-                now = step.at();
+                waitFor(step.at().minus(now), script, end);
                 if (!end.isOver()) {
                     execute(step, force);
                 }
+                now = script.hasRealClock() ? time.since(start) : step.at();
             }
-            waitFor(script.length().minus(now), end);
+            waitFor(script.length().minus(now), script, end);
         } finally {
             boolean interrupted = Thread.interrupted();
-            faultInjector.healOwn();
+            target.healOwn();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
         }
     }
 
-    private void waitFor(Duration length, Deadline end) throws InterruptedException {
+    private void waitFor(Duration length, FaultScript script, Deadline end) throws InterruptedException {
         for (var left = length; left.isPositive() && !end.isOver(); ) {
-            long from = lab.time().nanos();
+            long from = time.nanos();
             onPoll.run();
-            lab.time().pause(POLL_INTERVAL);
-            left = left.minus(lab.time().since(from));
-            if (store.hasExpired()) {
-                faultInjector.healExpired();
-            }
+            time.pause(POLL_INTERVAL);
+            var waited = time.since(from);
+            target.healExpired();
+            left = left.minus(script.hasRealClock() ? time.since(from) : waited);
         }
     }
 
     private void execute(FaultScript.Step step, boolean force) throws InterruptedException {
         try {
             if (step.spec().isPresent()) {
-                faultInjector.add(step.spec().get(), force);
+                target.inject(step.spec().get(), force);
             } else {
-                faultInjector.healOwn();
+                target.healOwn();
             }
         } catch (LabException e) {
             throw FaultScript.at(step.location(), e);
+        }
+    }
+
+    private record LabTarget(FaultInjector injector, FaultStore store) implements ScriptTarget {
+        @Override
+        public void inject(FaultSpec spec, boolean force) throws InterruptedException {
+            injector.add(spec, force);
+        }
+
+        @Override
+        public void healExpired() throws InterruptedException {
+            if (store.hasExpired()) {
+                injector.healExpired();
+            }
+        }
+
+        @Override
+        public void healOwn() throws InterruptedException {
+            injector.healOwn();
         }
     }
 }
