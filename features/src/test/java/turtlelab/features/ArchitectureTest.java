@@ -16,6 +16,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("abilities"),
             List.of("lab"),
             List.of("process"),
+            List.of("timeline"),
             List.of("base"));
 
     @Override

@@ -18,5 +18,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectPackages("features")
 @IncludeTags("core")
 @ConfigurationParameter(key = GLUE_PROPERTY_NAME, value = "turtlelab.features")
-@ConfigurationParameter(key = PLUGIN_PROPERTY_NAME, value = "io.cucumber.core.plugin.SerenityReporterParallel,summary")
+@ConfigurationParameter(
+        key = PLUGIN_PROPERTY_NAME,
+        value = "io.cucumber.core.plugin.SerenityReporterParallel,turtlelab.features.steps.StepTracker,summary")
 public class CoreFeaturesIT {}

@@ -121,18 +121,18 @@ class LabctlTestIT {
     @ValueSource(strings = {"", "--tls", "--engine etcd", "--engine etcd --tls"})
     @NeedsProgram("python3")
     void theSchedulerStepsDownOnlyWithItsFix(String options) throws Exception {
-        var run = "cd %s/%%s; labctl test --strict --no-html --report $OLDPWD/report %s ../election.feature"
+        var run = ("cd %s/%%s; labctl test --strict --fail-on-warning --no-html"
+                        + " --report $OLDPWD/report %s ../election.feature")
                 .formatted(Path.of("examples/election").toAbsolutePath(), options);
 
         assertThat(lab.script(run.formatted("fixed"))).contains("1 passed");
-        assertThat(lab.script(run.formatted("faulty") + " || true"))
-                .contains("does not contain \"stepped down\"", "1 failed");
+        assertThat(lab.script(run.formatted("faulty") + " || true")).contains("were both between", "1 failed");
     }
 
     @Test
     @Tag(LongTags.EXTENDED)
     void theStarterFeaturePasses() throws Exception {
-        assertThat(lab.script("labctl test --init; labctl test --strict --no-html starter.feature"))
+        assertThat(lab.script("labctl test --init; labctl test --strict --fail-on-warning --no-html starter.feature"))
                 .contains("2 passed");
         assertThat(lab.run("test --init").output()).contains("already exists");
     }
@@ -200,8 +200,9 @@ class LabctlTestIT {
     void theExampleLosesADepositOnlyWithoutAFencingToken() throws Exception {
         var examples = Path.of("examples/fencing").toAbsolutePath();
 
-        assertThat(lab.run("test --no-html --timeout-factor 2 " + examples).output())
-                .contains("but: was \"110\"", "1 passed, 1 failed", "Failed: The lock holder")
+        assertThat(lab.run("test --fail-on-warning --no-html --timeout-factor 2 " + examples)
+                        .output())
+                .contains("but it was \"110\"", "1 passed, 1 failed", "Failed: The lock holder")
                 .containsPattern("Failed: .*unfenced.feature");
     }
 }

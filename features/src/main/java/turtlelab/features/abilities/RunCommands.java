@@ -1,41 +1,52 @@
 package turtlelab.features.abilities;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
+import java.util.UUID;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
-import net.serenitybdd.screenplay.HasTeardown;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.base.UserLocale;
-import turtlelab.common.host.ProcSockets;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.common.host.HostSystem;
+import turtlelab.common.host.ProcessSearch;
+import turtlelab.common.host.ProgramSearch;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.ScenarioLabHolder;
-import turtlelab.features.process.BackgroundProcess;
 import turtlelab.features.process.ProcessGroup;
-import turtlelab.features.process.ProcessOutput;
-import turtlelab.labctl.fault.ClientEndpoints;
+import turtlelab.features.process.ShellScript;
+import turtlelab.features.timeline.TimelineEvent;
+import turtlelab.features.timeline.TimelineText;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.provider.ClientVariables;
 
 /** The Screenplay ability to run shell commands that are connected to the scenario's lab. */
-public final class RunCommands implements Ability, HasTeardown {
-    /** A program that is missing is usually reported by then; else at the end of the scenario. */
-    private static final Duration START_CHECK = Duration.ofMillis(200);
+public final class RunCommands implements Ability {
+    /** Marks all descendants of one step's command. The lab's daemons inherit no variable with this prefix. */
+    private static final String MARKER = "LAB_COMMAND_ID";
+    /** Lets helpers end that only wait for their parent. */
+    private static final Duration SURVIVOR_GRACE = TestTimeouts.ofSeconds(2);
+
+    private static final int MAX_TIMELINE_LINES = 50;
 
     private final ScenarioLabHolder holder;
     private final Path featureFolder;
-    private final Map<String, BackgroundProcess> background = new LinkedHashMap<>();
-    private final List<String> unexpectedExits = new ArrayList<>();
+    /** The value of the marker by the location of its step. */
+    private final Map<String, String> markers = new LinkedHashMap<>();
+
     private Optional<ProcessGroup> last = Optional.empty();
-    private boolean hasHadFault;
+    private Optional<Path> scenarioFolder = Optional.empty();
 
     public RunCommands(ScenarioLabHolder holder, Path featureFolder) {
         this.holder = holder;
@@ -48,10 +59,21 @@ public final class RunCommands implements Ability, HasTeardown {
 
     /** Runs a script, and returns its exit code; empty if it was killed at the limit. */
     public OptionalInt run(String script, Duration limit) {
-        try (var command = launch(script, Map.of())) {
+        try (var command = ProcessGroup.start(prepare(script, Map.of()).command())) {
             last = Optional.of(command);
             return command.await(limit);
         }
+    }
+
+    /** Adds the end of the latest command's output to the timeline, and what the command did to the lab. */
+    public void recordLast() {
+        var lines = last().output().lines().toList();
+        for (var line : lines.subList(Math.max(0, lines.size() - MAX_TIMELINE_LINES), lines.size())) {
+            holder.timeline().add(TimelineEvent.Kind.OUTPUT, "(command)", TimelineText.shorten(line));
+        }
+        last().await(Duration.ZERO)
+                .ifPresent(it -> holder.timeline().add(TimelineEvent.Kind.EXITED, "(command)", "exited with " + it));
+        holder.lab().updateTimeline();
     }
 
     /** The latest finished command. */
@@ -59,102 +81,12 @@ public final class RunCommands implements Ability, HasTeardown {
         return last.orElseThrow(() -> new IllegalStateException("no command has been run"));
     }
 
-    /** Starts a script in the background, with endpoints of its own. */
-    public void start(String name, String script) {
-        if (isProcess(name)) {
-            if (named(name).isRunning()) {
-                throw new IllegalStateException("%s is running already: use another name".formatted(name));
-            }
-            named(name).findUnexpectedExit().ifPresent(unexpectedExits::add);
-        }
-        var live = holder.lab().live();
-        var client = holder.lab().clients().nameOf(name, live);
-        var endpoints = Waits.get(() -> new ClientEndpoints(live).open(client));
-        var process = new BackgroundProcess(
-                name, client, script, launch(script, Map.of(ClientVariables.ENDPOINTS, endpoints)));
-        background.put(name, process);
-        process.requireStarted(START_CHECK);
+    public Optional<String> lastOutput() {
+        return last.map(ProcessGroup::output);
     }
 
-    /** Kills the process, and starts its script again. */
-    public void restart(String name) {
-        var process = named(name);
-        if (process.isRunning()) {
-            process.expectExit();
-        }
-        process.group().close();
-        start(name, process.script());
-    }
-
-    public boolean isProcess(String name) {
-        return background.containsKey(name);
-    }
-
-    public BackgroundProcess named(String name) {
-        var process = background.get(name);
-        if (process == null) {
-            throw new IllegalStateException(
-                    "no process %s was started; there are %s".formatted(name, background.keySet()));
-        }
-        return process;
-    }
-
-    /** Must precede each fault, for the steps about the output since then. */
-    public void markFault() {
-        hasHadFault = true;
-        background.values().forEach(BackgroundProcess::markFault);
-    }
-
-    public ProcessOutput outputSinceFault(String name) {
-        if (!hasHadFault) {
-            throw new IllegalStateException("this scenario has had no fault");
-        }
-        return named(name).outputSinceFault();
-    }
-
-    /** The exits that no step caused or checked. */
-    public List<String> findUnexpectedExits() {
-        return Stream.concat(
-                        unexpectedExits.stream(),
-                        background.values().stream().flatMap(it -> it.findUnexpectedExit().stream()))
-                .toList();
-    }
-
-    /**
-     * Fails if a process under a fault is connected to a node by another way than its endpoints.
-     */
-    public void requireNoBypass() {
-        for (var process : background.values()) {
-            var lab = holder.lab();
-            if (lab.faultsOf(process.client()).isEmpty()) {
-                continue;
-            }
-            var advertised = lab.turtles().stream()
-                    .map(new ClientEndpoints(lab.live())::upstream)
-                    .toList();
-            var direct = ProcSockets.connectedTo(advertised, process.group().pids());
-            if (!direct.isEmpty()) {
-                throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d:"
-                                + " make it use only ETCDCTL_ENDPOINTS,"
-                                + " without syncing its endpoints from the member list")
-                        .formatted(
-                                process.name(),
-                                direct.getFirst().getHostString(),
-                                direct.getFirst().getPort()));
-            }
-        }
-    }
-
-    /** The output of all commands, by file name. */
-    public Map<String, String> outputs() {
-        var outputs = new LinkedHashMap<String, String>();
-        last.ifPresent(it -> outputs.put("command.txt", it.output()));
-        background.forEach(
-                (name, it) -> outputs.put("process-" + name + ".txt", it.group().output()));
-        return outputs;
-    }
-
-    private ProcessGroup launch(String script, Map<String, String> variables) {
+    /** This script with the scenario's variables, and with these. */
+    public ShellScript prepare(String script, Map<String, String> variables) {
         holder.lab().preventReuse(); // it may change anything
         var session = RunSettings.current().session();
         var environment = ProcessGroup.withoutClusterVariables(session.environment());
@@ -162,16 +94,61 @@ public final class RunCommands implements Ability, HasTeardown {
         environment.putAll(holder.lab().variables());
         environment.putAll(variables);
         environment.put("FEATURE_DIR", featureFolder.toString());
+        environment.put("SCENARIO_DIR", provideFolder().toString());
+        environment.put(
+                MARKER,
+                markers.computeIfAbsent(
+                        holder.warnings().location(), _ -> UUID.randomUUID().toString()));
         environment.putIfAbsent("PYTHONUNBUFFERED", "1"); // else steps would miss its output
         // Last, so that a real etcdctl is preferred.
-        ProgramLocator.launchers().ifPresent(it -> environment.merge("PATH", it.toString(), (a, b) -> a + ":" + b));
-        return ProcessGroup.start(
-                ShellCommand.of("sh", "-c", script).with(environment).in(session.folder()));
+        var path = ProgramSearch.readPath(environment)
+                + ProgramLocator.launchers().map(it -> File.pathSeparator + it).orElse("");
+        environment.keySet().removeIf(it -> HostSystem.isWindows() && it.equalsIgnoreCase("PATH"));
+        environment.put("PATH", path);
+        return new ShellScript(script, environment, session.folder());
     }
 
-    @Override
-    public void tearDown() {
-        background.values().forEach(it -> it.group().close());
+    private Path provideFolder() {
+        try {
+            if (scenarioFolder.isEmpty()) {
+                scenarioFolder = Optional.of(Files.createTempDirectory("labctl-scenario"));
+            }
+            return scenarioFolder.orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Warns of the programs that have left their command's process group, and still run. */
+    public void reportSurvivors() {
+        var grace = Deadline.in(SURVIVOR_GRACE, Clock.SYSTEM);
+        markers.forEach((location, marker) -> {
+            if (Waits.until(
+                    grace.left(),
+                    () -> ProcessSearch.withVariable(MARKER, marker).isEmpty())) {
+                return;
+            }
+            var survivors = ProcessSearch.withVariable(MARKER, marker);
+            for (var survivor : survivors) {
+                if (survivor.parent().filter(survivors::contains).isEmpty()) {
+                    var command =
+                            TimelineText.shorten(survivor.info().commandLine().orElse("a program"));
+                    var problem = "`%s` (PID %d) has survived the scenario".formatted(command, survivor.pid());
+                    holder.warnings().add(location, problem + ": run it in the foreground, or stop it on SIGTERM");
+                }
+            }
+        });
+    }
+
+    /** Deletes the scenario's folder. A survivor or a file of another user may prevent that. */
+    public void deleteFolder() {
+        try {
+            scenarioFolder.ifPresent(FileTree::remove);
+        } catch (UncheckedIOException | LabException e) {
+            holder.warnings()
+                    .add("SCENARIO_DIR cannot be deleted (%s): remove %s yourself"
+                            .formatted(e.getMessage(), scenarioFolder.orElseThrow()));
+        }
     }
 
     @Override

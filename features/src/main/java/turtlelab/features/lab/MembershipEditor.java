@@ -62,6 +62,7 @@ public final class MembershipEditor {
     }
 
     public void remove(NodeSpec turtle) throws InterruptedException {
+        lab.expectExit(turtle);
         change("member removed: " + turtle.name(), it -> it.remove(id(turtle)));
     }
 

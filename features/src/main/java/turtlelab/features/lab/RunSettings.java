@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.scenario.TestPlan;
 
 /**
  * The settings of all scenarios in this JVM. They are global because Cucumber creates the steps.
@@ -16,7 +17,7 @@ import turtlelab.labctl.provider.CliSession;
  * @param sites provides a site for a number of nodes, or skips the scenario
  * @param evidence the folder for logs and histories
  * @param session the user's working directory and environment, for commands
- * @param strict whether a warning fails its scenario
+ * @param seed the seed of random faults
  * @param tested collects the descriptions of the labs that were used
  */
 public record RunSettings(
@@ -24,14 +25,21 @@ public record RunSettings(
         IntFunction<LabSite> sites,
         Path evidence,
         CliSession session,
-        boolean strict,
+        TestPlan.Strictness strictness,
+        long seed,
         Set<String> tested) {
 
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
 
     /** The settings of a run that has used no lab yet. */
-    public RunSettings(LabSpec spec, IntFunction<LabSite> sites, Path evidence, CliSession session, boolean strict) {
-        this(spec, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
+    public RunSettings(
+            LabSpec spec,
+            IntFunction<LabSite> sites,
+            Path evidence,
+            CliSession session,
+            TestPlan.Strictness strictness,
+            long seed) {
+        this(spec, sites, evidence, session, strictness, seed, new ConcurrentSkipListSet<>());
     }
 
     public static RunSettings current() {

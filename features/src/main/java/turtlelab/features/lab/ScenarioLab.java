@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.common.base.Clock;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Skip;
+import turtlelab.features.timeline.Timeline;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
@@ -46,7 +49,9 @@ public final class ScenarioLab {
     private LiveLab live;
     private LabProvider provider;
     private Optional<Shape> shape;
-    private FaultTimeline timeline = new FaultTimeline();
+    private Timeline timeline = new Timeline(Clock.SYSTEM);
+    private Optional<LabObserver> observer = Optional.empty();
+    private Consumer<Duration> onForeignFault = _ -> {};
     private Optional<KeyBackup> backup = Optional.empty();
     private Set<Long> firstMemberIds = Set.of();
     private long startRevision;
@@ -73,7 +78,7 @@ public final class ScenarioLab {
         return site;
     }
 
-    public FaultTimeline timeline() {
+    public Timeline timeline() {
         return timeline;
     }
 
@@ -131,13 +136,18 @@ public final class ScenarioLab {
 
     /** Deletes a node that is no member. */
     public void delete(NodeSpec turtle) throws InterruptedException {
-        stop(List.of(turtle));
+        provider.stop(List.of(turtle));
         live.remove(turtle);
         formerNodes.add(turtle.name());
     }
 
     public ScenarioClients clients() {
         return clients;
+    }
+
+    /** Whether scenarios may destroy its data. */
+    public boolean isDisposable() {
+        return site.isDisposable();
     }
 
     /** Skips the scenario in the user's lab, where this action could not be undone. */
@@ -188,9 +198,7 @@ public final class ScenarioLab {
 
     /** Injects a fault, also one that breaks the quorum. */
     public Fault inject(FaultSpec spec) throws InterruptedException {
-        var fault = provider.inject(spec, true);
-        timeline.add("injected: %s, %s".formatted(fault.words(), fault.remaining(fault.since())));
-        return fault;
+        return observer.orElseThrow().faults().record(spec, () -> provider.inject(spec, true));
     }
 
     /** The active faults on the connections of this client. */
@@ -202,7 +210,7 @@ public final class ScenarioLab {
     /** Heals only these faults. */
     public void heal(List<Fault> faults) throws InterruptedException {
         var ids = faults.stream().map(Fault::id).toList();
-        provider.heal(it -> ids.contains(it.id())).forEach(it -> timeline.add("healed: " + it.words()));
+        provider.heal(it -> ids.contains(it.id()));
     }
 
     /** Heals the faults, and waits until all nodes are healthy. The user's own faults stay. */
@@ -214,7 +222,7 @@ public final class ScenarioLab {
             provider.healOwn();
         }
         for (var turtle : turtles()) {
-            provider.resume(turtle);
+            resume(turtle);
         }
         start(turtles());
         timeline.add("healed");
@@ -227,10 +235,22 @@ public final class ScenarioLab {
     /** Starts those of these nodes that are down, and waits until they are healthy. */
     public void start(List<NodeSpec> nodes) throws InterruptedException {
         provider.start(nodes);
+        nodes.forEach(this::recordUp);
+    }
+
+    /** Continues the node, if it is paused. */
+    public void resume(NodeSpec node) throws InterruptedException {
+        provider.resume(node);
+        recordUp(node);
+    }
+
+    private void recordUp(NodeSpec node) {
+        observer.ifPresent(it -> it.faults().recordUp(node.name()));
     }
 
     /** Stops these nodes gracefully. */
     public void stop(List<NodeSpec> nodes) throws InterruptedException {
+        observer.ifPresent(it -> nodes.forEach(node -> it.faults().recordStop(node.name())));
         provider.stop(nodes);
     }
 
@@ -238,6 +258,7 @@ public final class ScenarioLab {
     public void restoreFrom(Path snapshot) throws InterruptedException {
         var relay = live.faultDaemon().relayMode().orElse(RelayMode.PEERS);
         var endpoints = new ClientEndpoints(live).all();
+        stopObserving();
         InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
         provider.destroy();
         provider.restore(snapshot, 0);
@@ -247,6 +268,7 @@ public final class ScenarioLab {
             new ClientEndpoints(live).write(endpoints);
         }
         timeline.add("restored from " + snapshot.getFileName());
+        observe();
     }
 
     /** The member list from the first node that responds. */
@@ -254,8 +276,31 @@ public final class ScenarioLab {
         return ClusterRequests.expect(operator().retry(ClusterRequests.TIMEOUT, NodeClient::members));
     }
 
-    void beginScenario() {
-        timeline = new FaultTimeline();
+    private void observe() {
+        stopObserving();
+        observer = Optional.of(
+                new LabObserver(live, timeline, new FaultRecorder(live, timeline, clients, onForeignFault)));
+    }
+
+    /** Adds to the timeline at once what another process has done to the lab. */
+    public void updateTimeline() {
+        observer.ifPresent(LabObserver::catchUp);
+    }
+
+    /** Keeps the exit of a member that is being removed from being recorded as a fault. */
+    void expectExit(NodeSpec node) {
+        observer.ifPresent(it -> it.faults().expectExit(node.name()));
+    }
+
+    /** Ends the recording of faults and leaders. */
+    public void stopObserving() {
+        observer.ifPresent(LabObserver::close);
+        observer = Optional.empty();
+    }
+
+    void beginScenario(Timeline scenarioTimeline, Consumer<Duration> faultListener) {
+        timeline = scenarioTimeline;
+        onForeignFault = faultListener;
         timeline.add("the lab is healthy");
         planned.clear();
         written.clear();
@@ -267,10 +312,12 @@ public final class ScenarioLab {
         if (!site.isDisposable()) {
             backup = Optional.of(new KeyBackup(operator(), startRevision));
         }
+        observe();
     }
 
     /** Heals the lab, and undoes the scenario's writes. Safe to repeat. */
     void reset() throws InterruptedException {
+        stopObserving();
         heal();
         clients.closeAll(live);
         if (site.isDisposable()) {

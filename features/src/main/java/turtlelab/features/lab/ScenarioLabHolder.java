@@ -1,7 +1,11 @@
 package turtlelab.features.lab;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.features.timeline.Timeline;
 
 /**
  * A holder of the running scenario's lab. Creating a lab takes seconds, so it is healed, emptied
@@ -11,10 +15,31 @@ public final class ScenarioLabHolder {
 
     private Optional<ScenarioLab> current = Optional.empty();
     private boolean isInUse;
+    private Timeline timeline = new Timeline(Clock.SYSTEM);
+    private ScenarioWarnings warnings = new ScenarioWarnings();
+    private Consumer<Duration> onForeignFault = _ -> {};
 
     /** The holder of this thread's scenario. */
     public static ScenarioLabHolder current() {
         return ScenarioLabPool.current();
+    }
+
+    void beginScenario() {
+        timeline = new Timeline(Clock.SYSTEM);
+        warnings = new ScenarioWarnings();
+    }
+
+    public Timeline timeline() {
+        return timeline;
+    }
+
+    public ScenarioWarnings warnings() {
+        return warnings;
+    }
+
+    /** Sets who is told the time of each fault that no step injects. It is called on another thread. */
+    public void onForeignFault(Consumer<Duration> listener) {
+        onForeignFault = listener;
     }
 
     /** The scenario's lab. */
@@ -45,7 +70,7 @@ public final class ScenarioLabHolder {
     }
 
     private void begin() {
-        current.orElseThrow().beginScenario();
+        current.orElseThrow().beginScenario(timeline, onForeignFault);
         isInUse = true;
     }
 
@@ -76,6 +101,7 @@ public final class ScenarioLabHolder {
 
     /** Gives the user's lab back as it was. A temporary one is reset only if it is reused. */
     void endScenario() throws InterruptedException {
+        current.ifPresent(ScenarioLab::stopObserving);
         var borrowed = labIfAny().filter(it -> !it.site().isDisposable());
         if (borrowed.isPresent()) {
             borrowed.get().reset();

@@ -18,6 +18,7 @@ public final class ScenarioLabPool {
     /** Acquires a holder for this thread's scenario. */
     public static ScenarioLabHolder acquire() {
         var holder = Objects.requireNonNullElseGet(FREE.pollFirst(), ScenarioLabHolder::new);
+        holder.beginScenario();
         CURRENT.set(holder);
         return holder;
     }

@@ -6,11 +6,17 @@ import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.features.base.Waits;
+import turtlelab.features.timeline.Timeline;
+import turtlelab.features.timeline.TimelineText;
 
-/** One run of a program that a scenario has started. Used by one thread at a time. */
+/** One run of a program that a scenario has started. Only {@link #markFault} may be called concurrently. */
 public final class BackgroundProcess {
     /** The shell's exit codes for a program that is not executable, or not found. */
     public static final List<Integer> NOT_STARTED = List.of(126, 127);
+
+    /** How long a process has for its shutdown. */
+    public static final Duration STOP_TIMEOUT = TestTimeouts.ofSeconds(20);
 
     /** Enough for the shell to report that. */
     private final Deadline startup = Deadline.in(TestTimeouts.ofSeconds(1), Clock.SYSTEM);
@@ -19,15 +25,18 @@ public final class BackgroundProcess {
     private final String client;
     private final String script;
     private final ProcessGroup group;
-    private long outputAtFault;
+    private final LineRecorder recorder;
+    private volatile long outputAtFault;
+    private volatile long outputAtSeries;
     private boolean isExitExpected;
 
-    /** Takes the process's name in the scenario, and its name as a client of the lab. */
-    public BackgroundProcess(String name, String client, String script, ProcessGroup group) {
+    /** Starts a shell command. Takes the process's name in the scenario, and its name as a client of the lab. */
+    public BackgroundProcess(String name, String client, ShellScript shell, Timeline timeline) {
         this.name = name;
         this.client = client;
-        this.script = script;
-        this.group = group;
+        this.script = shell.text();
+        this.recorder = new LineRecorder(timeline, name, script);
+        this.group = ProcessGroup.startSupervised(shell, recorder);
     }
 
     public String name() {
@@ -50,9 +59,25 @@ public final class BackgroundProcess {
         return group.await(Duration.ZERO).isEmpty();
     }
 
-    /** Notes that a fault begins now. */
-    public void markFault() {
-        outputAtFault = group.outputSize();
+    /** Notes that a fault began at this recent time, and whether it is the first of several in consecutive steps. */
+    public void markFault(Duration at, boolean beginsSeries) {
+        outputAtFault = recorder.sizeAt(at);
+        if (beginsSeries) {
+            outputAtSeries = outputAtFault;
+        }
+    }
+
+    /** Its output since the first of the latest consecutive steps with faults. */
+    public ProcessOutput outputSinceFaultSeries() {
+        return group.outputFrom(outputAtSeries);
+    }
+
+    /** Waits until the timeline has all that it printed before this time. */
+    public void awaitOutputUntil(Duration time) {
+        var deadline = Deadline.in(STOP_TIMEOUT, Clock.SYSTEM);
+        if (!Waits.get(() -> deadline.await(Duration.ofMillis(2), () -> recorder.hasReadUntil(time)))) {
+            throw new IllegalStateException("the output of the process %s cannot be read".formatted(name));
+        }
     }
 
     public ProcessOutput outputSinceFault() {
@@ -81,7 +106,13 @@ public final class BackgroundProcess {
         }
         requireStarted(startup.left());
         return group.await(Duration.ZERO).stream()
-                .mapToObj(it -> "the process %s exited with %d, which no step expected".formatted(name, it))
+                .mapToObj(it -> "the process %s exited with %d, which no step expected%s"
+                        .formatted(name, it, describeLastLine()))
                 .findFirst();
+    }
+
+    private String describeLastLine() {
+        var lines = group.output().strip().lines().toList();
+        return lines.isEmpty() ? "" : "; its last line: " + TimelineText.shorten(lines.getLast());
     }
 }

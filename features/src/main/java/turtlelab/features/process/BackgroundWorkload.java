@@ -24,6 +24,7 @@ public final class BackgroundWorkload implements AutoCloseable {
 
     /** Starts it with the variables of a lab, and writes its history to this file. */
     public BackgroundWorkload(Map<String, String> variables, Path history) {
+        ProcessGroup.skipWithoutSignals("a background workload");
         var args = List.of(
                 "check",
                 "--json",

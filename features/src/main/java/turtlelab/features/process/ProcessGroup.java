@@ -1,7 +1,7 @@
 package turtlelab.features.process;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,11 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.host.HostSystem;
+import turtlelab.common.host.ProcessCommands;
+import turtlelab.common.host.ProcessSearch;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.drivers.local.ExitWatchdog;
+import turtlelab.features.base.Skip;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.Seat;
@@ -25,35 +28,53 @@ import turtlelab.labctl.lab.Signal;
 
 /**
  * A command and all processes that it starts. They are signalled together, and killed when the
- * command exits, when the group is closed, or when this JVM ends.
+ * command exits, when the group is closed, or when this JVM ends. Windows has neither groups nor signals, so
+ * there the command and its descendants can only be killed.
  */
 public final class ProcessGroup implements AutoCloseable {
     private static final Duration SIGNAL_TIMEOUT = TestTimeouts.ofSeconds(10);
 
+    private static final Duration READ_INTERVAL = Duration.ofMillis(5);
+
     private final Process leader;
     private final ExitWatchdog watchdog;
     private final OutputTail output = new OutputTail();
-    private final CompletableFuture<Integer> exitCode;
+    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
-    private ProcessGroup(Process leader) {
+    private ProcessGroup(Process leader, OutputListener listener) {
         this.leader = leader;
         this.watchdog = ExitWatchdog.start(killCommand(Signal.KILL));
-        var reader = Thread.ofPlatform().daemon().name("command-output").start(this::readOutput);
-        this.exitCode = leader.onExit().thenApply(_ -> finish(reader));
+        Thread.ofPlatform().daemon().name("command-output").start(() -> follow(listener));
+    }
+
+    /** Skips the scenario on a host that cannot pause a process, or ask it to end. */
+    public static void skipWithoutSignals(String action) {
+        Skip.unless(!HostSystem.isWindows(), action + " needs signals, which Windows lacks: use WSL 2");
     }
 
     /** Starts the command with only its own environment, and with stdout and stderr merged. */
     public static ProcessGroup start(ShellCommand command) {
-        var args = new ArrayList<>(DetachedProcess.detachPrefix());
+        return start(command, HostSystem.emptyInput(), OutputListener.NONE);
+    }
+
+    /** Starts a script in such a way that {@link #terminate} can end it gracefully. */
+    public static ProcessGroup startSupervised(ShellScript script, OutputListener listener) {
+        return HostSystem.isWindows()
+                ? start(script.command(), HostSystem.emptyInput(), listener)
+                : start(script.supervisedCommand(), ProcessBuilder.Redirect.PIPE, listener);
+    }
+
+    private static ProcessGroup start(ShellCommand command, ProcessBuilder.Redirect input, OutputListener listener) {
+        var args = new ArrayList<>(ProcessCommands.detachPrefix());
         args.addAll(command.args());
         DebugLog.traceCommand(args);
         var builder = new ProcessBuilder(args).redirectErrorStream(true);
-        builder.redirectInput(new File("/dev/null"));
+        builder.redirectInput(input);
         Optional.ofNullable(command.folder()).ifPresent(it -> builder.directory(it.toFile()));
         builder.environment().clear();
         builder.environment().putAll(command.environment());
         try {
-            return new ProcessGroup(builder.start());
+            return new ProcessGroup(builder.start(), listener);
         } catch (IOException e) {
             throw new CommandFailedException(command, String.valueOf(e.getMessage()));
         }
@@ -74,19 +95,53 @@ public final class ProcessGroup implements AutoCloseable {
         return copy;
     }
 
-    private void readOutput() {
+    /** Polls the pipe, because a blocking read could not tell when the pipe was last empty. */
+    private void follow(OutputListener listener) {
         try (var in = leader.getInputStream()) {
-            in.transferTo(output);
-        } catch (IOException _) { // closed after the exit
-            return;
+            for (boolean isAlive = true; isAlive; ) {
+                listener.beforeRead();
+                isAlive = leader.isAlive();
+                var bytes = in.readNBytes(in.available());
+                output.write(bytes, 0, bytes.length);
+                listener.onRead(bytes);
+                if (bytes.length == 0) {
+                    var _ = leader.waitFor(READ_INTERVAL);
+                }
+            }
+            listener.onExit(leader.exitValue());
+            send(Signal.KILL);
+            watchdog.close();
+            exitCode.complete(leader.exitValue());
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            exitCode.completeExceptionally(e);
         }
     }
 
-    private int finish(Thread reader) {
-        send(Signal.KILL);
-        watchdog.close();
-        Waits.run(() -> reader.join(TestTimeouts.ofSeconds(1))); // a daemon may keep the pipe open
-        return leader.exitValue();
+    /**
+     * Sends SIGTERM to all processes of a supervised command, and waits until the last of them has exited.
+     *
+     * @return false if one is still running after this long
+     */
+    public boolean terminate(Duration limit) {
+        if (HostSystem.isWindows()) {
+            close();
+            return true;
+        }
+        if (leader.isAlive()) {
+            var _ = new LocalShell(SIGNAL_TIMEOUT).run(ShellCommand.of("sh", "-c", "kill -s USR1 " + leader.pid()));
+            signal(Signal.TERM);
+            signal(Signal.CONT);
+        }
+        if (!Waits.until(
+                limit, () -> ProcessSearch.inGroup(leader.pid()).stream().allMatch(leader.toHandle()::equals))) {
+            return false;
+        }
+        try {
+            leader.getOutputStream().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return await(limit).isPresent();
     }
 
     /** Signals the group, unless its command has exited. */
@@ -97,11 +152,20 @@ public final class ProcessGroup implements AutoCloseable {
     }
 
     private void send(Signal signal) {
-        var _ = new LocalShell(SIGNAL_TIMEOUT).run(killCommand(signal));
+        if (!HostSystem.isWindows()) {
+            var _ = new LocalShell(SIGNAL_TIMEOUT).run(killCommand(signal));
+        } else if (leader.isAlive() && (signal == Signal.KILL || signal == Signal.TERM)) {
+            var descendants = leader.descendants().toList();
+            leader.toHandle().destroyForcibly();
+            descendants.forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     /** A command that has only just started has no group yet. */
     private ShellCommand killCommand(Signal signal) {
+        if (HostSystem.isWindows()) {
+            return ShellCommand.of("taskkill", "/F", "/T", "/PID", String.valueOf(leader.pid()));
+        }
         var script = "kill -s %s -- -%d" + (leader.isAlive() ? " || kill -s %1$s %2$d" : "");
         return ShellCommand.of("sh", "-c", script.formatted(signal, leader.pid()));
     }

@@ -14,6 +14,8 @@ import turtlelab.common.client.RemoteTxn;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.base.Waits;
+import turtlelab.features.lab.ClusterRequests;
+import turtlelab.labctl.client.NodeClient;
 
 /** Questions that poll whether keys exist; failed reads are ignored. */
 public final class TheKeys {
@@ -21,6 +23,23 @@ public final class TheKeys {
     private static final int MAX_REVISIONS = 1000;
 
     private TheKeys() {}
+
+    /** One if this key exists, by a linearizable read at any node that serves it within this time. */
+    public static Question<Long> countNamed(String key, Duration limit) {
+        return countMatches("named \"" + key + "\"", RangeQuery.of(key), limit);
+    }
+
+    /** The number of keys with this prefix, by the same kind of read. */
+    public static Question<Long> countUnder(String prefix, Duration limit) {
+        return countMatches("under \"" + prefix + "\"", RangeQuery.ofPrefix(prefix), limit);
+    }
+
+    private static Question<Long> countMatches(String which, RangeQuery query, Duration limit) {
+        NodeClient.Request<Long> count = it -> it.keys().read(query.countOnly()).count();
+        return Question.about("the number of keys " + which)
+                .answeredBy(actor -> ClusterRequests.expect(
+                        RunTheLab.as(actor).lab().operator().race(limit, it -> it.call(count))));
+    }
 
     /** Whether every read during this time finds all keys; fails if none succeeds. */
     public static Question<Boolean> stay(List<String> keys, Duration length) {

@@ -27,7 +27,7 @@ public final class TheLeader {
 
     /** Whether all the other turtles name one leader, and it is one of them. */
     public static Question<Boolean> isAgreedOnWithout(NodeSpec lost) {
-        return Question.about("the others agree on a new leader")
+        return Question.about("whether the others agree on another leader than " + lost.name())
                 .answeredBy(actor -> agree(probe(RunTheLab.as(actor).lab()), lost));
     }
 

@@ -2,9 +2,9 @@ package turtlelab.features.runner;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import turtlelab.common.base.Json;
@@ -12,6 +12,7 @@ import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.features.base.FeatureLocations;
 import turtlelab.features.lab.LabSite;
 import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.RunningSite;
@@ -42,29 +43,24 @@ public final class CucumberFeatureRunner implements FeatureRunner {
         var streams = session.streams();
         var locations = new FeatureLocations(session.folder());
         try (var cucumber = new CucumberLauncher(plan.selection())) {
-            var precheck = new FeaturePrecheck(locations, plan.strict());
+            var precheck = new FeaturePrecheck(locations, plan.strictness());
             int scenarios = precheck.check(cucumber);
             precheck.warnings().forEach(it -> streams.err().println(Printable.line(ScenarioHooks.WARNING + it)));
             if (plan.output().dryRun()) {
                 var summary = plan.output().json()
-                        ? Json.write(Map.of("selected", scenarios))
+                        ? Json.write(Map.of("selected", scenarios, "warnings", precheck.warnings()))
                         : "All steps are defined. Scenarios: " + scenarios;
                 streams.out().println(summary);
                 return ExitCodes.OK;
             }
             prepareProgram(plan, session);
-            report.prepare();
-            var settings = new RunSettings(plan.spec(), sites(plan), report.evidence(), session, plan.strict());
-            settings.install();
-            var progress = new ProgressPrinter(streams.err(), locations, scenarios);
+            report.prepare(precheck.scripts());
             var stdout = System.out;
             if (plan.output().json()) {
                 System.setOut(streams.err()); // the user's steps may print
             }
             try {
-                return execute(cucumber, progress, report, streams.err())
-                        ? summarize(plan, progress.results(), settings.tested(), streams)
-                        : ExitCodes.INTERRUPTED;
+                return runSeeds(plan, session, cucumber, precheck, scenarios);
             } finally {
                 System.setOut(stdout);
                 report.deleteOutcomes();
@@ -72,16 +68,47 @@ public final class CucumberFeatureRunner implements FeatureRunner {
         }
     }
 
-    private static int summarize(TestPlan plan, List<ScenarioResult> results, Set<String> labs, StdStreams streams)
-            throws IOException {
-        var tested = labs.isEmpty() ? "no lab" : String.join("; ", labs);
+    /** Runs the scenarios once for each seed, until a run does not pass. The report is that of the last run. */
+    private static int runSeeds(
+            TestPlan plan, CliSession session, CucumberLauncher cucumber, FeaturePrecheck precheck, int scenarios)
+            throws IOException, InterruptedException {
         var report = new ReportFolder(plan.output().report());
-        report.describeInJunit(tested);
+        var err = session.streams().err();
+        var warnings = new ArrayList<>(precheck.warnings());
+        int runs = plan.seeds().count();
+        for (int run = 1; ; run++) {
+            long seed = plan.seeds().first() + run - 1;
+            err.println("Seed " + seed + (runs > 1 ? " (run %d of %d)".formatted(run, runs) : ""));
+            var settings =
+                    new RunSettings(plan.spec(), sites(plan), report.evidence(), session, plan.strictness(), seed);
+            settings.install();
+            var progress = new ProgressPrinter(err, new FeatureLocations(session.folder()), scenarios);
+            if (!execute(cucumber, progress, report, err)) {
+                return ExitCodes.INTERRUPTED;
+            }
+            var tested = settings.tested().isEmpty() ? "no lab" : String.join("; ", settings.tested());
+            var summary = new RunSummary(progress.results(), tested, plan, seed, warnings);
+            if (run == runs || summary.exitCode() != ExitCodes.OK) {
+                return summarize(summary, progress.failures(), session.streams());
+            }
+            progress.results().stream()
+                    .flatMap(it -> it.warnings().stream())
+                    .forEach(it -> warnings.add("seed %d: %s".formatted(seed, it)));
+            report.prepare(precheck.scripts());
+        }
+    }
+
+    private static int summarize(RunSummary summary, List<FailurePanel> failures, StdStreams streams)
+            throws IOException {
+        var plan = summary.plan();
+        var tested = summary.tested();
+        var report = new ReportFolder(plan.output().report());
+        report.describeInJunit(tested, summary.seed());
         if (plan.output().html()) {
             streams.err().println("Rendering the report.");
             report.renderHtml(tested);
+            report.addFailures(failures, summary.seed());
         }
-        var summary = new RunSummary(results, tested, plan.output(), plan.strict());
         streams.out().println(plan.output().json() ? summary.json() : summary.text());
         return summary.exitCode();
     }

@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.features.steps.ScenarioHooks;
+import turtlelab.features.steps.StepTracker;
 import turtlelab.labctl.scenario.TestPlan;
 
 /** A launcher of Cucumber on the selected features, with the step library and the user's jars. */
@@ -56,7 +57,7 @@ final class CucumberLauncher implements Closeable {
         io.cucumber.core.runtime.Runtime.builder()
                 .withRuntimeOptions(parser.parse(args.toArray(String[]::new)).build())
                 .withClassLoader(() -> classes)
-                .withAdditionalPlugins(listener)
+                .withAdditionalPlugins(listener, new StepTracker())
                 .build()
                 .run();
     }

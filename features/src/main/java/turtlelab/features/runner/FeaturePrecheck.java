@@ -11,7 +11,8 @@ import io.cucumber.plugin.event.TestSourceParsed;
 import io.cucumber.plugin.event.TestSourceRead;
 import io.cucumber.plugin.event.TestStepFinished;
 import java.net.URI;
-import java.util.ArrayList;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.features.base.FeatureLocations;
+import turtlelab.labctl.scenario.TestPlan;
 
 /** A dry run that finds syntax errors and undefined or ambiguous steps before any lab starts. */
 final class FeaturePrecheck implements ConcurrentEventListener {
@@ -26,19 +29,27 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     private static final Pattern FAILED_FILE = Pattern.compile("Failed to parse resource at: (\\S+)");
 
     private final FeatureLocations locations;
-    private final boolean isStrict;
+    private final TestPlan.Strictness strictness;
+    private final ClaimCheck claims = new ClaimCheck();
+    private final Set<Path> scripts = new HashSet<>();
     private final OwnSteps ownSteps = new OwnSteps();
-    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
-    private StepUsageCheck usage = new StepUsageCheck();
+    private StepUsageCheck usage;
     private int scenarios;
 
-    FeaturePrecheck(FeatureLocations locations, boolean isStrict) {
+    FeaturePrecheck(FeatureLocations locations, TestPlan.Strictness strictness) {
         this.locations = locations;
-        this.isStrict = isStrict;
+        this.strictness = strictness;
+        this.usage = new StepUsageCheck(locations.folder(), scripts::add);
     }
 
-    /** What the check found that only a strict run refuses. */
+    /** The files of the fault scripts that steps run. */
+    Set<Path> scripts() {
+        return Set.copyOf(scripts);
+    }
+
+    /** What the check found that this run does not refuse. */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -56,6 +67,9 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         } catch (RuntimeException e) { // an invalid tag expression, or steps that cannot be loaded
             problems.add(e.getMessage()
                     + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
+        }
+        if (strictness.failOnWarning()) {
+            problems.addAll(warnings);
         }
         if (problems.isEmpty() && scenarios == 0) {
             problems.add("no scenario is selected: check the files, --tags and --name");
@@ -84,6 +98,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     @Override
     public void setEventPublisher(EventPublisher publisher) {
         ownSteps.setEventPublisher(publisher);
+        claims.setEventPublisher(publisher);
         publisher.registerHandlerFor(TestSourceRead.class, this::checkEncoding);
         publisher.registerHandlerFor(
                 TestSourceParsed.class, it -> it.getNodes().forEach(node -> checkExamples(it.getUri(), node)));
@@ -101,7 +116,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
 
     private void checkExamples(URI feature, Node node) {
         if (node instanceof Node.Examples examples && examples.elements().isEmpty()) {
-            (isStrict ? problems : warnings)
+            (strictness.strict() ? problems : warnings)
                     .add(locations.of(feature, node.getLocation().getLine())
                             + ": these Examples have no rows, so nothing runs");
         } else if (node instanceof Node.Container<?> container) {
@@ -110,7 +125,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     }
 
     private void checkScenario(TestCaseStarted event) {
-        usage = new StepUsageCheck();
+        usage = new StepUsageCheck(locations.folder(), scripts::add);
         scenarios++;
         var scenario = event.getTestCase();
         if (scenario.getTestSteps().stream().noneMatch(PickleStepTestStep.class::isInstance)) {
@@ -126,6 +141,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         }
         var location = locations.of(step.getUri(), step.getStep().getLine());
         if (step.getPattern() != null) {
+            claims.warning(step).ifPresent(it -> warnings.add(location + ": " + it));
             usage.problem(step).ifPresent(it -> problems.add(location + ": " + it));
             return;
         }

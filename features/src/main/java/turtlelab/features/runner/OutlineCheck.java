@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import turtlelab.features.base.FeatureLocations;
 
 /** A check for placeholders of a Scenario Outline that no column fills. Cucumber leaves them in the step as text. */
 record OutlineCheck(FeatureLocations locations, Consumer<String> warning) {

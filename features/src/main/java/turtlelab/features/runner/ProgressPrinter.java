@@ -15,10 +15,13 @@ import io.cucumber.plugin.event.TestStepStarted;
 import io.cucumber.plugin.event.WriteEvent;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import turtlelab.common.text.Printable;
+import turtlelab.features.base.FeatureLocations;
 import turtlelab.features.steps.ScenarioHooks;
 
 /** A Cucumber listener that prints each step as it runs, and collects the results. */
@@ -30,7 +33,15 @@ final class ProgressPrinter implements ConcurrentEventListener {
 
     private volatile boolean isMuted;
     private final List<String> warnings = new ArrayList<>();
+    private final List<FailurePanel> failures = new ArrayList<>();
+    /** The text of the scenario's steps so far, by their location. */
+    private final Map<String, String> steps = new HashMap<>();
+
     private String lastStep = "";
+    private boolean hasPrintedFaults;
+    private String match = "";
+    private String excerpt = "";
+    private String evidence = "";
 
     /** Whether the scenario's remaining steps are skipped. */
     private boolean hasEnded;
@@ -43,6 +54,10 @@ final class ProgressPrinter implements ConcurrentEventListener {
 
     List<ScenarioResult> results() {
         return List.copyOf(results);
+    }
+
+    List<FailurePanel> failures() {
+        return List.copyOf(failures);
     }
 
     /** Hides the failures that Ctrl-C causes. */
@@ -64,12 +79,25 @@ final class ProgressPrinter implements ConcurrentEventListener {
         if (text.startsWith(ScenarioHooks.WARNING)) {
             warnings.add(text.substring(ScenarioHooks.WARNING.length()));
             print("  " + Printable.line(text) + "\n");
+        } else if (text.startsWith(ScenarioHooks.FAULT)) {
+            print("\n      " + Printable.line(text));
+            hasPrintedFaults = true;
+        } else if (text.startsWith(ScenarioHooks.MATCH)) {
+            match = text; // the step's own line is not finished yet
+        } else if (text.startsWith(ScenarioHooks.EXCERPT)) {
+            excerpt = text.substring(ScenarioHooks.EXCERPT.length());
+            text.lines().forEach(it -> print("  " + Printable.line(it) + "\n"));
+        } else if (text.startsWith(ScenarioHooks.EVIDENCE)) {
+            evidence = text.substring(ScenarioHooks.EVIDENCE.length());
         }
     }
 
     private void scenarioStarted(TestCase scenario) {
         hasEnded = false;
         lastStep = "";
+        excerpt = "";
+        evidence = "";
+        steps.clear();
         warnings.clear();
         print("[%d/%d] %s (%s)\n"
                 .formatted(
@@ -81,7 +109,9 @@ final class ProgressPrinter implements ConcurrentEventListener {
 
     private void stepStarted(TestStep step) {
         if (!hasEnded && step instanceof PickleStepTestStep it) {
-            print("  " + Printable.line(it.getStep().getKeyword() + it.getStep().getText()));
+            var text = it.getStep().getKeyword() + it.getStep().getText();
+            steps.put(locations.of(it.getUri(), it.getStep().getLine()), text);
+            print("  " + Printable.line(text));
         }
     }
 
@@ -91,10 +121,17 @@ final class ProgressPrinter implements ConcurrentEventListener {
             lastStep = result.getStatus() == Status.PASSED
                     ? ""
                     : locations.of(step.getUri(), step.getStep().getLine());
+            print(hasPrintedFaults ? "\n     " : "");
+            hasPrintedFaults = false;
             print(String.format(Locale.ROOT, " ... %s, %.1f s\n", status(result), seconds(result)));
+            print(match.isEmpty() ? "" : "      " + Printable.line(match) + "\n");
+            match = "";
         }
         if (result.getError() != null) {
-            message(result).lines().forEach(it -> print("      " + Printable.line(it) + "\n"));
+            message(result)
+                    .lines()
+                    .filter(it -> !warnings.contains(it))
+                    .forEach(it -> print("      " + Printable.line(it) + "\n"));
         }
         hasEnded |= result.getStatus() != Status.PASSED;
     }
@@ -102,6 +139,12 @@ final class ProgressPrinter implements ConcurrentEventListener {
     private void scenarioFinished(TestCaseFinished event) {
         var result = event.getResult();
         var scenario = event.getTestCase();
+        if (lastStep.isEmpty()) { // a check after the last step begins its message with the step that it is about
+            lastStep = steps.keySet().stream()
+                    .filter(it -> message(result).startsWith(it + ": "))
+                    .findFirst()
+                    .orElse("");
+        }
         results.add(new ScenarioResult(
                 scenario.getName(),
                 location(scenario),
@@ -109,7 +152,15 @@ final class ProgressPrinter implements ConcurrentEventListener {
                 message(result),
                 seconds(result),
                 lastStep,
-                List.copyOf(warnings)));
+                List.copyOf(warnings),
+                evidence));
+        if (status(result).equals(ScenarioResult.FAILED)) {
+            failures.add(new FailurePanel(
+                    scenario.getId().toString(),
+                    results.getLast(),
+                    steps.getOrDefault(lastStep, "After its last step"),
+                    excerpt));
+        }
     }
 
     private String location(TestCase scenario) {

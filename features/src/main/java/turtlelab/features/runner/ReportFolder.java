@@ -7,9 +7,13 @@ import io.cucumber.core.plugin.SerenityReporterParallel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import net.thucydides.core.reports.html.HtmlAggregateStoryReporter;
 import org.apache.commons.text.StringEscapeUtils;
 import turtlelab.common.base.IoErrors;
@@ -23,6 +27,8 @@ record ReportFolder(Path path) {
     static final String JUNIT = "junit.xml";
 
     private static final String MARKER = ".labctl-report";
+    private static final String BELOW_TITLE = "<div id=\"contenttop\">";
+    private static final String ABOVE_STEPS = "<div id=\"tablecontents\">";
 
     /** Stands for what was tested, which is not known when Serenity reads its settings. */
     private static final String TESTED = "\uF7FF";
@@ -49,9 +55,24 @@ record ReportFolder(Path path) {
     /**
      * Replaces an earlier report, whose results Serenity would merge with the new ones.
      *
+     * @param scripts files that the run needs, which stay if the earlier report has them
      * @throws LabException if the folder has other contents
      */
-    void prepare() throws IOException {
+    void prepare(Set<Path> scripts) throws IOException {
+        var kept = new HashMap<Path, byte[]>();
+        for (var script : scripts) {
+            if (script.startsWith(path) && Files.isRegularFile(script)) {
+                kept.put(script, Files.readAllBytes(script));
+            }
+        }
+        clear();
+        for (var script : kept.entrySet()) {
+            Files.createDirectories(script.getKey().resolveSibling(""));
+            Files.write(script.getKey(), script.getValue());
+        }
+    }
+
+    private void clear() throws IOException {
         if (Files.exists(path.resolve(MARKER))) {
             for (var entry : entries(path, "")) {
                 FileTree.remove(entry);
@@ -88,11 +109,12 @@ record ReportFolder(Path path) {
                 "--plugin", SerenityReporterParallel.class.getName(), "--plugin", "junit:" + path.resolve(JUNIT));
     }
 
-    /** Adds what was tested as a property of the suite. */
-    void describeInJunit(String tested) throws IOException {
+    /** Adds what was tested and the seed as properties of the suite. */
+    void describeInJunit(String tested, long seed) throws IOException {
         var file = path.resolve(JUNIT);
-        var property = "<properties><property name=\"tested\" value=\"%s\"/></properties>"
-                .formatted(StringEscapeUtils.escapeXml10(tested));
+        var property = ("<properties><property name=\"tested\" value=\"%s\"/>"
+                        + "<property name=\"seed\" value=\"%d\"/></properties>")
+                .formatted(StringEscapeUtils.escapeXml10(tested), seed);
         Files.writeString(
                 file,
                 Files.readString(file).replaceFirst("<testsuite [^>]*>", "$0\n" + Matcher.quoteReplacement(property)));
@@ -114,6 +136,33 @@ record ReportFolder(Path path) {
             var text = ReportEscaper.unmask(new String(Files.readAllBytes(page), UTF_8));
             Files.writeString(page, ofThisRun(text, StringEscapeUtils.escapeHtml4(tested)));
         }
+    }
+
+    /** Puts the failures at the top of the rendered first page, and their timelines on their own pages. */
+    void addFailures(List<FailurePanel> failures, long seed) throws IOException {
+        if (failures.isEmpty()) {
+            return;
+        }
+        var pages = new HashMap<String, Path>();
+        for (var page : entries(path, ".html")) {
+            var text = Files.readString(page);
+            var details = new StringBuilder();
+            for (var failure : failures) {
+                if (text.contains("Scenario " + failure.id()) && text.contains(ABOVE_STEPS)) {
+                    pages.put(failure.id(), page);
+                    details.append(failure.details(path, seed));
+                }
+            }
+            if (!details.isEmpty()) {
+                insert(page, ABOVE_STEPS, details.toString());
+            }
+        }
+        var summaries = failures.stream().map(it -> it.summary(Optional.ofNullable(pages.get(it.id())), seed));
+        insert(path.resolve(HTML), BELOW_TITLE, summaries.collect(Collectors.joining()));
+    }
+
+    private static void insert(Path page, String before, String html) throws IOException {
+        Files.writeString(page, Files.readString(page).replaceFirst(before, Matcher.quoteReplacement(html + before)));
     }
 
     /** Serenity assumes a browser, and takes its version from the name of our jar. */

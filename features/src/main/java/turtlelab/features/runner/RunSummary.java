@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import turtlelab.common.base.Json;
 import turtlelab.common.text.Printable;
+import turtlelab.features.lab.FailureEvidence;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.scenario.TestPlan;
 
@@ -12,8 +13,10 @@ import turtlelab.labctl.scenario.TestPlan;
  * The results of a run as text, JSON and an exit code.
  *
  * @param tested engine, version, driver and TLS
+ * @param seed that of these results; the plan's earlier seeds have passed
+ * @param warnings those that were found before any scenario ran, or with an earlier seed
  */
-record RunSummary(List<ScenarioResult> results, String tested, TestPlan.Output output, boolean isStrict) {
+record RunSummary(List<ScenarioResult> results, String tested, TestPlan plan, long seed, List<String> warnings) {
 
     /** A run in which nothing passed has shown nothing. */
     int exitCode() {
@@ -24,16 +27,20 @@ record RunSummary(List<ScenarioResult> results, String tested, TestPlan.Output o
     }
 
     private boolean failsForSkips() {
-        return isStrict && count(ScenarioResult.SKIPPED) > 0;
+        return plan.strictness().strict() && count(ScenarioResult.SKIPPED) > 0;
     }
 
     String text() {
         var lines = new ArrayList<String>();
+        warnings.forEach(it -> lines.add("Warning: " + it));
         for (var it : results) {
             var scenario = "%s (%s)".formatted(it.name(), it.location());
             it.warnings().forEach(warning -> lines.add("Warning: " + scenario + ": " + warning));
             if (it.status().equals(ScenarioResult.FAILED)) {
                 lines.add("Failed: " + scenario);
+                it.findEvidence(FailureEvidence.SCRIPT)
+                        .ifPresent(script -> lines.add(
+                                "  To replay its faults: When the fault script \"%s\" is run".formatted(script)));
             } else if (it.status().equals(ScenarioResult.SKIPPED)) {
                 lines.add("Skipped: " + scenario + ": " + it.message().replaceFirst("^skipped: ", ""));
             }
@@ -42,9 +49,11 @@ record RunSummary(List<ScenarioResult> results, String tested, TestPlan.Output o
             lines.add("With --strict, a skipped scenario fails the run.");
         }
         lines.add("Tested: " + tested + ".");
+        lines.add(describeSeeds());
         lines.replaceAll(Printable::line);
         lines.add("Scenarios: %d passed, %d failed, %d skipped."
                 .formatted(count(ScenarioResult.PASSED), count(ScenarioResult.FAILED), count(ScenarioResult.SKIPPED)));
+        var output = plan.output();
         lines.add("Report: " + output.report().resolve(output.html() ? ReportFolder.HTML : ReportFolder.JUNIT));
         return String.join("\n", lines);
     }
@@ -53,10 +62,28 @@ record RunSummary(List<ScenarioResult> results, String tested, TestPlan.Output o
         var json = new LinkedHashMap<String, Object>();
         List.of(ScenarioResult.PASSED, ScenarioResult.FAILED, ScenarioResult.SKIPPED)
                 .forEach(it -> json.put(it, count(it)));
-        json.put("report", output.report().toString());
+        json.put("report", plan.output().report().toString());
         json.put("tested", tested);
+        json.put("seed", seed);
+        json.put("runs", runs());
+        json.put("warnings", warnings);
         json.put("scenarios", results);
         return Json.write(json);
+    }
+
+    private long runs() {
+        return seed - plan.seeds().first() + 1;
+    }
+
+    private String describeSeeds() {
+        if (runs() > 1 && exitCode() == ExitCodes.OK) {
+            return "Seeds: %d to %d, and all %d runs passed."
+                    .formatted(plan.seeds().first(), seed, runs());
+        }
+        var run = plan.seeds().count() > 1
+                ? ", in run %d of %d".formatted(runs(), plan.seeds().count())
+                : "";
+        return "Seed: %d%s. Repeat it with --seed %d.".formatted(seed, run, seed);
     }
 
     private long count(String status) {

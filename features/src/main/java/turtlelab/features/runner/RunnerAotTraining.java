@@ -35,7 +35,15 @@ public final class RunnerAotTraining {
             var selection = new TestPlan.Selection(List.of(file.toUri().toString()), "", "", List.of(), List.of());
             var lab = LiveLab.on(LabFile.defaults(), new LabFolder(folder.resolve(LabFolder.NAME)));
             var output = new TestPlan.Output(folder.resolve("report"), true, false, false);
-            var plan = new TestPlan(selection, lab.spec(), Optional.of(lab), RelayMode.ALL, 1, false, output);
+            var plan = new TestPlan(
+                    selection,
+                    lab.spec(),
+                    Optional.of(lab),
+                    RelayMode.ALL,
+                    1,
+                    new TestPlan.Strictness(false, false),
+                    new TestPlan.Seeds(0, 1),
+                    output);
             exit = new CucumberFeatureRunner().run(plan, Labctl.session(Map.of(), folder));
         } finally {
             FileTree.remove(folder);

@@ -1,6 +1,9 @@
 package turtlelab.features.runner;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The outcome of a scenario.
@@ -8,6 +11,7 @@ import java.util.List;
  * @param status {@code passed}, {@code failed} or {@code skipped}
  * @param message why it failed or was skipped; otherwise empty
  * @param step the location of the step that failed or was skipped first; otherwise empty
+ * @param evidence the folder of a failure's timeline and logs; otherwise empty
  */
 record ScenarioResult(
         String name,
@@ -16,8 +20,16 @@ record ScenarioResult(
         String message,
         double seconds,
         String step,
-        List<String> warnings) {
+        List<String> warnings,
+        String evidence) {
     static final String PASSED = "passed";
     static final String FAILED = "failed";
     static final String SKIPPED = "skipped";
+
+    /** One file of its evidence, if it has that. */
+    Optional<Path> findEvidence(String name) {
+        return evidence.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Path.of(evidence, name)).filter(Files::exists);
+    }
 }

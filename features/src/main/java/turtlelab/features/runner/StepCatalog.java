@@ -15,6 +15,7 @@ import turtlelab.features.steps.CheckerSteps;
 import turtlelab.features.steps.CommandSteps;
 import turtlelab.features.steps.ConnectionSteps;
 import turtlelab.features.steps.FaultSteps;
+import turtlelab.features.steps.InvariantSteps;
 import turtlelab.features.steps.KvSteps;
 import turtlelab.features.steps.LabSteps;
 import turtlelab.features.steps.LeaseSteps;
@@ -22,6 +23,7 @@ import turtlelab.features.steps.LockSteps;
 import turtlelab.features.steps.MemberSteps;
 import turtlelab.features.steps.OutputSteps;
 import turtlelab.features.steps.ProcessSteps;
+import turtlelab.features.steps.ScriptSteps;
 import turtlelab.features.steps.SnapshotSteps;
 import turtlelab.features.steps.StepDoc;
 import turtlelab.features.steps.TransactionSteps;
@@ -46,6 +48,8 @@ final class StepCatalog {
             ProcessSteps.class,
             OutputSteps.class,
             ConnectionSteps.class,
+            InvariantSteps.class,
+            ScriptSteps.class,
             V2Steps.class);
 
     private StepCatalog() {}

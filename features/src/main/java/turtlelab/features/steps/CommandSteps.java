@@ -4,11 +4,15 @@ import static org.hamcrest.Matchers.both;
 import static org.hamcrest.Matchers.in;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
+import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
+import static turtlelab.features.steps.StepParameters.theWarnings;
 
+import io.cucumber.java.After;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
+import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
@@ -20,6 +24,9 @@ import turtlelab.features.process.BackgroundProcess;
 @StepDoc("Commands")
 public final class CommandSteps {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
+
+    /** The location of the step whose command has failed, until a step checks that command. */
+    private Optional<String> uncheckedFailure = Optional.empty();
 
     @StepDoc(
             order = 1,
@@ -41,8 +48,15 @@ public final class CommandSteps {
     @StepDoc(order = 3, value = "The same with another deadline.")
     @When("I run {string} for at most {limit}")
     public void runWithin(String script, Duration limit) {
-        if (commands().run(script, limit).isEmpty()) {
+        reportUncheckedFailure();
+        theLab().updateTimeline();
+        var code = commands().run(script, limit);
+        commands().recordLast();
+        if (code.isEmpty()) {
             throw commands().last().outputFrom(0).failure("the command was killed at its deadline");
+        }
+        if (code.getAsInt() != 0) {
+            uncheckedFailure = Optional.of(theWarnings().location());
         }
     }
 
@@ -58,6 +72,7 @@ public final class CommandSteps {
                     + " but not with the shell's 126 or 127 for a program that cannot be started.")
     @Then("the command fails")
     public void fails() {
+        uncheckedFailure = Optional.empty();
         ProcessChecks.exitCode(
                 commands().last(), Duration.ZERO, both(not(0)).and(not(in(BackgroundProcess.NOT_STARTED))));
     }
@@ -65,12 +80,14 @@ public final class CommandSteps {
     @StepDoc(order = 6, value = "It exited with this code.")
     @Then("the command exits with {int}")
     public void exitsWith(int code) {
+        uncheckedFailure = Optional.empty();
         ProcessChecks.exitCode(commands().last(), Duration.ZERO, is(code));
     }
 
     @StepDoc(order = 7, value = "Searches the last MiB of the command's stdout and stderr.")
     @Then("its output contains {string}")
     public void contains(String text) {
+        uncheckedFailure = Optional.empty();
         ProcessChecks.prints(commands().last().outputFrom(0), Duration.ZERO, text, 1);
     }
 
@@ -83,6 +100,7 @@ public final class CommandSteps {
     @StepDoc(order = 9, value = "Repeats the command until it exits with 0, as for an HTTP health check.")
     @Then("within {limit} the command {string} succeeds")
     public void eventuallySucceeds(Duration limit, String script) {
+        reportUncheckedFailure();
         var end = Deadline.in(limit.isZero() ? TIMEOUT : limit, Clock.SYSTEM);
         Waits.inTime(limit, () -> {
             if (!Waits.until(
@@ -91,6 +109,28 @@ public final class CommandSteps {
                 throw commands().last().outputFrom(0).failure("no run succeeded in time");
             }
         });
+    }
+
+    @StepDoc(order = 10, value = "Repeats the command during this time, and every run exits with 0.")
+    @Then("for {duration} the command {string} succeeds")
+    public void keepsSucceeding(Duration length, String script) {
+        var _ = Waits.until(length, () -> {
+            run(script);
+            succeeds();
+            return false;
+        });
+    }
+
+    /** Runs before each further command, and at the end of the scenario. */
+    @After
+    public void reportUncheckedFailure() {
+        if (uncheckedFailure.isPresent()) {
+            int code = commands().last().await(Duration.ZERO).orElseThrow();
+            var warning = "the command exited with " + code + ", and no step checks that:"
+                    + " add `Then the command succeeds` or `Then the command fails`";
+            theWarnings().add(uncheckedFailure.get(), warning);
+            uncheckedFailure = Optional.empty();
+        }
     }
 
     private static RunCommands commands() {

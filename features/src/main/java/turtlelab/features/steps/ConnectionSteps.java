@@ -6,7 +6,7 @@ import static turtlelab.features.steps.StepParameters.theOperator;
 import io.cucumber.java.en.When;
 import java.time.Duration;
 import java.util.List;
-import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
@@ -57,17 +57,17 @@ public final class ConnectionSteps {
     @StepDoc(order = 7, value = "Heals these faults. What was held back is delivered.")
     @When("the process {process} is reconnected")
     public void isReconnected(String name) throws InterruptedException {
-        RunCommands.as(theOperator()).requireNoBypass();
+        RunProcesses.as(theOperator()).requireNoBypass();
         theLab().heal(faultsOf(name));
     }
 
     private static void inject(String format, String name) {
-        var process = RunCommands.as(theOperator()).named(name);
+        var process = RunProcesses.as(theOperator()).named(name);
         ProcessChecks.isRunning(process.group());
         theOperator().attemptsTo(InjectFaults.with(FaultSpec.parse(format.formatted(process.client()))));
     }
 
     private static List<Fault> faultsOf(String name) {
-        return theLab().faultsOf(RunCommands.as(theOperator()).named(name).client());
+        return theLab().faultsOf(RunProcesses.as(theOperator()).named(name).client());
     }
 }

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import org.hamcrest.Matcher;
-import org.hamcrest.MatcherAssert;
 import turtlelab.features.base.Waits;
 
 /** Checks of a question's answer, at once or within a time limit. */
@@ -17,7 +16,21 @@ public final class Expect {
 
     /** Fails the step itself; Serenity's report would fold away the message of a consequence. */
     public static <T> void that(Actor actor, Question<T> question, Matcher<? super T> expected) {
-        MatcherAssert.assertThat(question.getSubject() + ":", question.answeredBy(actor), expected);
+        var answer = question.answeredBy(actor);
+        if (expected.matches(answer)) {
+            return;
+        }
+        if (answer instanceof Boolean isTrue) {
+            throw new AssertionError(question.getSubject()
+                    + (isTrue ? ": expected no, but it was yes" : ": expected yes, but it was no"));
+        }
+        var wanted = expected.toString()
+                .replaceFirst("^is ", "")
+                .replaceFirst("^an empty collection$", "none")
+                .replaceFirst("^a collection with size ", "exactly ")
+                .replaceFirst("<(\\d+)L>$|<(\\w+)>$", "$1$2");
+        var found = answer instanceof String ? "\"" + answer + "\"" : String.valueOf(answer);
+        throw new AssertionError("%s: expected %s, but it was %s".formatted(question.getSubject(), wanted, found));
     }
 
     /**

@@ -9,20 +9,19 @@ import io.cucumber.java.en.And;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.features.base.Skip;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.questions.TheHealth;
 import turtlelab.features.questions.TheLeader;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.features.tasks.ReadFromPausedNode;
-import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.status.NodeHealth;
 
@@ -45,18 +44,21 @@ public final class FaultSteps {
     @StepDoc(order = 2, value = "SIGKILL.")
     @When("{turtle} is killed")
     public void isKilled(NodeSpec turtle) {
+        noteLeader(List.of(turtle));
         inject("kill " + turtle.name());
     }
 
     @StepDoc(order = 3, value = "Both at once.")
     @When("{turtle} and {turtle} are killed")
     public void areKilled(NodeSpec one, NodeSpec other) {
+        noteLeader(List.of(one, other));
         inject("kill %s,%s".formatted(one.name(), other.name()));
     }
 
     @StepDoc(order = 4, value = "All at once.")
     @When("every turtle is killed")
     public void allAreKilled() {
+        noteLeader(theLab().turtles());
         inject("kill all");
     }
 
@@ -69,12 +71,14 @@ public final class FaultSteps {
     @StepDoc(order = 6, value = "A running voter that does not lead.")
     @When("a follower is killed")
     public void aFollowerIsKilled() {
+        noteLeader(List.of());
         inject("kill follower");
     }
 
     @StepDoc(order = 7, value = "SIGSTOP, like a long GC pause.")
     @When("{turtle} is paused")
     public void isPaused(NodeSpec turtle) {
+        noteLeader(List.of(turtle));
         inject("pause " + turtle.name());
     }
 
@@ -93,25 +97,30 @@ public final class FaultSteps {
     @StepDoc(order = 10, value = "SIGTERM; waits until it has exited.")
     @When("{turtle} is stopped")
     public void isStopped(NodeSpec turtle) {
-        RunCommands.as(theOperator()).markFault();
+        noteLeader(List.of(turtle));
+        RunProcesses.as(theOperator()).markFault();
         theOperator().attemptsTo(InjectFaults.byStopping(turtle));
     }
 
     @StepDoc(order = 11, value = "Stops it gracefully if it runs, starts it, and waits until it is healthy.")
     @When("{turtle} is restarted")
     public void isRestarted(NodeSpec turtle) {
-        RunCommands.as(theOperator()).markFault();
+        noteLeader(List.of(turtle));
+        RunProcesses.as(theOperator()).markFault();
         theOperator().attemptsTo(InjectFaults.byStopping(turtle), InjectFaults.byStarting(turtle));
     }
 
     @StepDoc(order = 12, value = "Heals the scenario's faults, and waits until every node is healthy.")
     @When("the lab is healed")
     public void isHealed() {
-        RunCommands.as(theOperator()).requireNoBypass();
+        RunProcesses.as(theOperator()).requireNoBypass();
         theOperator().attemptsTo(InjectFaults.healAll());
     }
 
-    @StepDoc(order = 13, value = "The old leader is the one before the latest step that named the leader or a fault.")
+    @StepDoc(
+            order = 13,
+            value = "The old leader is the one before the latest step that hit the leader or named a fault,"
+                    + " or else before the first step that hit a node.")
     @Then("within {limit} the others agree on a new leader")
     public void agreeOnANewLeader(Duration limit) {
         Expect.within(limit, theOperator(), TheLeader.isAgreedOnWithout(oldLeader()), is(true));
@@ -143,12 +152,16 @@ public final class FaultSteps {
 
     private static void inject(String text) {
         var fault = FaultSpec.parse(text);
-        var unsupported = new SupportedFaults(theLab().live()).unsupportedReason(fault);
-        Skip.unless(unsupported.isEmpty(), unsupported.orElse(""));
-        if (fault.kind().isIrreversible()) {
-            theLab().requireDisposable("the fault " + fault.spelling());
-        }
+        InjectFaults.skipUnlessPossible(theLab(), fault);
         theOperator().attemptsTo(InjectFaults.with(fault));
+    }
+
+    /** A fault on other nodes does not replace an old leader that an earlier step has noted. */
+    private void noteLeader(List<NodeSpec> targets) {
+        var leader = TheLeader.of(theLab());
+        if (oldLeader.isEmpty() || leader.filter(targets::contains).isPresent()) {
+            oldLeader = leader;
+        }
     }
 
     private NodeSpec rememberLeader() {
@@ -160,6 +173,7 @@ public final class FaultSteps {
     }
 
     private NodeSpec oldLeader() {
-        return oldLeader.orElseThrow(() -> new AssertionError("there was no leader before the fault"));
+        return oldLeader.orElseThrow(
+                () -> new AssertionError("no earlier step has injected a fault while the cluster had a leader"));
     }
 }

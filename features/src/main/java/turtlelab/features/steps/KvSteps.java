@@ -4,6 +4,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
+import static turtlelab.features.steps.StepParameters.theWarnings;
 
 import io.cucumber.datatable.DataTable;
 import io.cucumber.java.en.And;
@@ -20,6 +21,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.questions.TheKeyValue;
+import turtlelab.features.questions.TheKeys;
 import turtlelab.features.questions.TheWrites;
 import turtlelab.features.tasks.PutValue;
 
@@ -79,7 +81,9 @@ public final class KvSteps {
         Expect.within(limit, client, new PutValue(key, value).isAcknowledged(), is(true));
     }
 
-    @StepDoc(order = 8, value = "A linearizable read, at any node that can serve it within 10 seconds.")
+    @StepDoc(
+            order = 8,
+            value = "The key has the value, by a linearizable read at any node that serves it within 10 seconds.")
     @Then("{client} reads {string} = {string}")
     public void reads(Actor client, String key, String value) {
         Expect.that(client, TheKeyValue.of(key, ClusterRequests.TIMEOUT), is(value));
@@ -89,6 +93,7 @@ public final class KvSteps {
     @Then("{client} reads no {string}")
     public void readsNothing(Actor client, String key) {
         Expect.that(client, TheKeyValue.of(key, ClusterRequests.TIMEOUT), is(TheKeyValue.MISSING));
+        warnIfPrefix(key);
     }
 
     @StepDoc(order = 10, value = "Repeats the read until it returns the value.")
@@ -101,6 +106,7 @@ public final class KvSteps {
     @Then("within {limit} {client} reads no {string}")
     public void eventuallyReadsNothing(Duration limit, Actor client, String key) {
         Expect.within(limit, client, TheKeyValue.of(key, Duration.ZERO), is(TheKeyValue.MISSING));
+        warnIfPrefix(key);
     }
 
     @StepDoc(order = 12, value = "One linearizable read at one node.")
@@ -134,13 +140,18 @@ public final class KvSteps {
         Expect.within(limit, client, TheWrites.lostFrom(List.of(turtle)), is(empty()));
     }
 
-    @StepDoc(order = 0, value = "Puts each row of a table of key and value.")
+    @StepDoc(
+            order = 0,
+            value = "Puts each row of a table of key and value. A first row with these two words is a header.")
     @Given("the initial keys:")
     public void theInitialKeys(DataTable table) {
         if (table.width() != 2) {
             throw new IllegalArgumentException("the table needs two columns: key and value");
         }
-        for (var row : table.cells()) {
+        var rows = table.cells();
+        boolean hasHeader = "key".equalsIgnoreCase(rows.getFirst().getFirst())
+                && "value".equalsIgnoreCase(rows.getFirst().getLast());
+        for (var row : rows.subList(hasHeader && rows.size() > 1 ? 1 : 0, rows.size())) {
             puts(
                     theOperator(),
                     Objects.requireNonNullElse(row.getFirst(), ""),
@@ -164,5 +175,37 @@ public final class KvSteps {
     @Then("within {limit} writes succeed")
     public void writesSucceed(Duration limit) {
         Expect.within(limit, theOperator(), TheWrites.succeed(), is(true));
+    }
+
+    @StepDoc(order = 20, value = "It exists, whatever it holds.")
+    @Then("the key {string} exists")
+    public void exists(String key) {
+        Expect.that(theOperator(), TheKeys.countNamed(key, ClusterRequests.TIMEOUT), is(1L));
+    }
+
+    @StepDoc(order = 21, value = "Repeats that.")
+    @Then("within {limit} the key {string} exists")
+    public void eventuallyExists(Duration limit, String key) {
+        Expect.within(limit, theOperator(), TheKeys.countNamed(key, Duration.ZERO), is(1L));
+    }
+
+    @StepDoc(order = 22, value = "The number of keys with this prefix, such as registrations or the queue of a lock.")
+    @Then("there is/are {count} key(s) under {string}")
+    public void countIs(Long count, String prefix) {
+        Expect.that(theOperator(), TheKeys.countUnder(prefix, ClusterRequests.TIMEOUT), is(count));
+    }
+
+    @StepDoc(order = 23, value = "Repeats that.")
+    @Then("within {limit} there is/are {count} key(s) under {string}")
+    public void countIsEventually(Duration limit, Long count, String prefix) {
+        Expect.within(limit, theOperator(), TheKeys.countUnder(prefix, Duration.ZERO), is(count));
+    }
+
+    private static void warnIfPrefix(String key) {
+        if (key.endsWith("/")) {
+            theWarnings()
+                    .add("this step reads one key, and no prefix: you probably mean `there are no keys under \"%s\"`"
+                            .formatted(key));
+        }
     }
 }

@@ -2,17 +2,35 @@ package turtlelab.features.steps;
 
 import static org.hamcrest.Matchers.hasSize;
 import static turtlelab.features.steps.StepParameters.theOperator;
+import static turtlelab.features.steps.StepParameters.theTimeline;
+import static turtlelab.features.steps.StepParameters.theWarnings;
 
+import io.cucumber.java.Before;
+import io.cucumber.java.Scenario;
 import io.cucumber.java.en.Then;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import net.serenitybdd.screenplay.Question;
-import turtlelab.features.abilities.RunCommands;
+import org.jspecify.annotations.Nullable;
+import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.process.ProcessOutput;
+import turtlelab.features.timeline.ProcessState;
+import turtlelab.features.timeline.StateInvariants;
+import turtlelab.features.timeline.TimelineText;
 
 /** Steps about what background processes print. */
 @StepDoc("Output of background processes")
 public final class OutputSteps {
+    private @Nullable Scenario scenario;
+
+    @Before
+    public void remember(Scenario current) {
+        scenario = current;
+    }
+
     @StepDoc(order = 1, value = "Searches its stdout and stderr since its start.")
     @Then("within {limit} the process {process} prints {string}")
     public void prints(Duration limit, String name, String text) {
@@ -23,12 +41,17 @@ public final class OutputSteps {
     @Then("within {limit} the process {process} prints {string} {int} time(s)")
     public void printsTimes(Duration limit, String name, String text, int times) {
         ProcessChecks.prints(output(name), limit, text, times);
+        showMatch(output(name), text, it -> it.contains(text));
+        warnIfOld(name, "\"%s\"".formatted(text), it -> it.contains(text));
     }
 
     @StepDoc(order = 3, value = "Part of a line matches this Java regular expression.")
     @Then("within {limit} the process {process} prints a line matching {string}")
     public void printsMatch(Duration limit, String name, String regex) {
         ProcessChecks.printsMatch(output(name), limit, regex);
+        var isMatch = Pattern.compile(regex).asPredicate();
+        showMatch(output(name), regex, isMatch);
+        warnIfOld(name, "a line matching \"%s\"".formatted(regex), isMatch);
     }
 
     @StepDoc(
@@ -43,33 +66,47 @@ public final class OutputSteps {
     @StepDoc(order = 5, value = "The same by count.")
     @Then("within {limit} the process {process} prints {string} {int} time(s) since the last fault")
     public void printsTimesSinceFault(Duration limit, String name, String text, int times) {
-        ProcessChecks.prints(commands().outputSinceFault(name), limit, text, times);
+        ProcessChecks.prints(processes().outputSinceFault(name), limit, text, times);
+        showMatch(processes().outputSinceFault(name), text, it -> it.contains(text));
     }
 
     @StepDoc(order = 6, value = "The same by regular expression.")
     @Then("within {limit} the process {process} prints a line matching {string} since the last fault")
     public void printsMatchSinceFault(Duration limit, String name, String regex) {
-        ProcessChecks.printsMatch(commands().outputSinceFault(name), limit, regex);
+        ProcessChecks.printsMatch(processes().outputSinceFault(name), limit, regex);
+        showMatch(
+                processes().outputSinceFault(name),
+                regex,
+                Pattern.compile(regex).asPredicate());
     }
 
     @StepDoc(order = 7, value = "The text is not in its output so far.")
     @Then("the process {process} has not printed {string}")
     public void hasNotPrinted(String name, String text) {
+        processes().awaitOutput(List.of(name));
         ProcessChecks.doesNotPrint(output(name), Duration.ZERO, text);
     }
 
     @StepDoc(order = 8, value = "The same for its output since then.")
     @Then("the process {process} has not printed {string} since the last fault")
     public void hasNotPrintedSinceFault(String name, String text) {
-        ProcessChecks.doesNotPrint(commands().outputSinceFault(name), Duration.ZERO, text);
+        processes().awaitOutput(List.of(name));
+        ProcessChecks.doesNotPrint(processes().outputSinceFault(name), Duration.ZERO, text);
     }
 
     @StepDoc(order = 9, value = "It keeps running, and the text is not in its new output.")
     @Then("for {duration} the process {process} does not print {string}")
     public void doesNotPrint(Duration length, String name, String text) {
-        var process = commands().named(name).group();
+        processes().awaitOutput(List.of(name));
+        boolean followsFault = processes().followsFault();
+        var process = processes().named(name).group();
         ProcessChecks.doesNotPrint(process.outputFrom(process.outputSize()), length, text);
         ProcessChecks.isRunning(process);
+        if (followsFault && processes().outputSinceFault(name).text().contains(text)) {
+            var problem = "%s printed \"%s\" after the fault began, but before this step".formatted(name, text);
+            var meant = "the process %s has not printed \"%s\" since the last fault".formatted(name, text);
+            theWarnings().add(problem + ": you probably mean `" + meant + "`");
+        }
     }
 
     @StepDoc(
@@ -80,34 +117,51 @@ public final class OutputSteps {
         Expect.within(
                 limit,
                 theOperator(),
-                Question.about("the processes in that state").answeredBy(_ -> inState(names, entered, left)),
+                Question.about("the processes in that state")
+                        .answeredBy(_ -> inState(names, new ProcessState(entered, left))),
                 hasSize(1));
     }
 
-    private static List<String> inState(List<String> names, String entered, String left) {
-        return names.stream()
-                .distinct()
-                .filter(name -> {
-                    var text = output(name).text();
-                    int lead = endOfLast(entered, text) - endOfLast(left, text);
-                    // One text may end with the other, as "not leading" does with
-                    // "leading".
-                    return commands().named(name).isRunning()
-                            && text.contains(entered)
-                            && (lead > 0 || (lead == 0 && entered.length() > left.length()));
-                })
-                .toList();
+    private static List<String> inState(List<String> names, ProcessState state) {
+        return names.stream().distinct().filter(it -> isInState(it, state)).toList();
     }
 
-    private static int endOfLast(String part, String text) {
-        return text.contains(part) ? text.lastIndexOf(part) + part.length() : 0;
+    private static boolean isInState(String name, ProcessState state) {
+        theTimeline().showState(name, state);
+        if (!processes().named(name).isRunning()) {
+            return false;
+        }
+        var isIn = state.after(output(name).text());
+        if (isIn.isEmpty() && output(name).isTruncated()) { // the timeline reaches further back
+            return new StateInvariants(
+                            theTimeline(), List.of(name), state, theTimeline().now())
+                    .isAnyInState();
+        }
+        return isIn.orElse(false);
+    }
+
+    /** Shows a line that has more than the wanted text, since "leading" also matches "not leading". */
+    private void showMatch(ProcessOutput output, String wanted, Predicate<String> isMatch) {
+        var line = output.text().lines().filter(isMatch).findFirst().orElse(wanted);
+        if (!line.equals(wanted)) {
+            Objects.requireNonNull(scenario).log(ScenarioHooks.MATCH + TimelineText.shorten(line));
+        }
+    }
+
+    private static void warnIfOld(String name, String wanted, Predicate<String> isMatch) {
+        if (processes().named(name).outputSinceFaultSeries().text().lines().noneMatch(isMatch)) {
+            theWarnings()
+                    .add(("the only match is from before the last fault: you probably mean"
+                                    + " `the process %s prints %s since the last fault within ...`")
+                            .formatted(name, wanted));
+        }
     }
 
     private static ProcessOutput output(String name) {
-        return commands().named(name).group().outputFrom(0);
+        return processes().named(name).group().outputFrom(0);
     }
 
-    private static RunCommands commands() {
-        return RunCommands.as(theOperator());
+    private static RunProcesses processes() {
+        return RunProcesses.as(theOperator());
     }
 }

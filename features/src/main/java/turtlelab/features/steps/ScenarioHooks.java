@@ -1,6 +1,8 @@
 package turtlelab.features.steps;
 
 import static turtlelab.features.steps.StepParameters.theOperator;
+import static turtlelab.features.steps.StepParameters.theTimeline;
+import static turtlelab.features.steps.StepParameters.theWarnings;
 
 import io.cucumber.java.After;
 import io.cucumber.java.AfterAll;
@@ -8,10 +10,13 @@ import io.cucumber.java.Before;
 import io.cucumber.java.BeforeStep;
 import io.cucumber.java.Scenario;
 import io.cucumber.java.Status;
+import io.cucumber.plugin.event.PickleStepTestStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import net.serenitybdd.core.Serenity;
@@ -22,15 +27,20 @@ import turtlelab.drivers.Drivers;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.abilities.UseTheV2Api;
+import turtlelab.features.base.FeatureLocations;
 import turtlelab.features.base.Skip;
 import turtlelab.features.lab.FailureEvidence;
 import turtlelab.features.lab.RunSettings;
+import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.lab.ScenarioLabPool;
+import turtlelab.features.timeline.TimelineEvent;
+import turtlelab.features.timeline.TimelineText;
 import turtlelab.labctl.lab.Engine;
 
 /** Cucumber hooks that skip scenarios by tag, give actors their abilities, and clean up. */
@@ -38,10 +48,23 @@ public final class ScenarioHooks {
     /** The beginning of a scenario's log entry that the summary repeats. */
     public static final String WARNING = "Warning: ";
 
+    /** The beginning of a log entry with the line that a step has matched. */
+    public static final String MATCH = "Matched: ";
+
+    /** The beginning of a log entry with a fault that a script is injecting. */
+    public static final String FAULT = "Fault: ";
+
+    /** The beginning of a log entry with the lines of the timeline around a failure. */
+    public static final String EXCERPT = "The timeline around the failure:\n";
+
+    /** The beginning of a log entry with the folder of a failure's files. */
+    public static final String EVIDENCE = "Evidence: ";
+
     private static final String NEEDS = "@needs-";
     private static final AtomicBoolean CANCELLED = new AtomicBoolean();
 
     private boolean hasSlot;
+    private Duration endedAt = Duration.ZERO;
 
     /** Skips all further steps, after Ctrl-C. */
     public static void cancel() {
@@ -89,12 +112,24 @@ public final class ScenarioHooks {
         OnStage.setTheStage(Cast.whereEveryoneCan(actor -> {
             var api = new UseTheApi(
                     holder, Login.parse(settings.session().context().login()));
+            var commands = new RunCommands(holder, folder);
             actor.can(new RunTheLab(holder))
                     .can(api)
                     .can(new UseTheV2Api(holder))
                     .can(new UseATerminal(holder, api))
-                    .can(new RunCommands(holder, folder));
+                    .can(commands)
+                    .can(new RunProcesses(holder, commands));
         }));
+        holder.onForeignFault(RunProcesses.as(theOperator())::markFault);
+    }
+
+    @BeforeStep
+    public void recordStep(Scenario scenario) {
+        var step = StepTracker.findStep(theWarnings().stepNumber()).map(PickleStepTestStep::getStep);
+        int line = step.isPresent() ? step.get().getLine() : scenario.getLine();
+        theWarnings()
+                .beginStep(new FeatureLocations(RunSettings.current().session().folder()).of(scenario.getUri(), line));
+        step.ifPresent(it -> theTimeline().add(TimelineEvent.Kind.STEP, "", it.getKeyword() + it.getText()));
     }
 
     /** Steps from a user's jar find the lab in system properties. */
@@ -104,21 +139,47 @@ public final class ScenarioHooks {
     }
 
     /** A scenario whose steps have passed can still have lost a process. */
-    @After(order = Integer.MAX_VALUE)
+    @After(order = Integer.MAX_VALUE - 1)
     public void checkProcesses(Scenario scenario) {
         if (!hasSlot || scenario.getStatus() != Status.PASSED) {
             return;
         }
-        var commands = RunCommands.as(theOperator());
-        commands.requireNoBypass();
-        var exits = commands.findUnexpectedExits();
-        if (RunSettings.current().strict() && !exits.isEmpty()) {
+        var processes = RunProcesses.as(theOperator());
+        processes.requireNoBypass();
+        var exits = processes.findUnexpectedExits();
+        var strictness = RunSettings.current().strictness();
+        if ((strictness.strict() || strictness.failOnWarning()) && !exits.isEmpty()) {
             throw new AssertionError(String.join("; ", exits));
         }
         exits.forEach(it -> scenario.log(WARNING + it));
     }
 
     /** Runs after the hooks of the step classes: a lower order runs later. */
+    @After(order = 3)
+    public void stopProcesses(Scenario scenario) throws InterruptedException {
+        if (!hasSlot) {
+            return;
+        }
+        var _ = Thread.interrupted(); // Ctrl-C must not stop the cleanup
+        ScenarioLabHolder.current().labIfAny().ifPresent(ScenarioLab::stopObserving);
+        endedAt = theTimeline().now();
+        theTimeline().add("the scenario has ended");
+        var processes = RunProcesses.as(theOperator());
+        try {
+            processes.reportUnusedEndpoints();
+            processes.terminateAll();
+        } finally {
+            RunCommands.as(theOperator()).deleteFolder();
+        }
+        var warnings = theWarnings().all();
+        warnings.forEach(it -> scenario.log(WARNING + it));
+        if (RunSettings.current().strictness().failOnWarning()
+                && !warnings.isEmpty()
+                && scenario.getStatus() == Status.PASSED) {
+            throw new AssertionError(String.join("\n", warnings));
+        }
+    }
+
     @After(order = 2)
     public void tearDown(Scenario scenario) throws IOException, InterruptedException {
         if (!hasSlot) {
@@ -136,17 +197,23 @@ public final class ScenarioHooks {
         }
     }
 
-    private static void attachEvidence(Scenario scenario) throws IOException {
+    private void attachEvidence(Scenario scenario) throws IOException {
         var lab = ScenarioLabHolder.current().labIfAny();
         if (lab.isEmpty()) {
             return;
         }
-        var texts = FailureEvidence.of(lab.get());
-        texts.putAll(RunCommands.as(theOperator()).outputs());
+        var texts = FailureEvidence.of(lab.get(), scenario.getId(), endedAt);
+        RunCommands.as(theOperator()).lastOutput().ifPresent(it -> texts.put("command.txt", it));
+        for (var process : RunProcesses.as(theOperator()).all()) {
+            texts.put("process-" + process.name() + ".txt", process.group().output());
+        }
         var folder = evidenceFolder(scenario);
+        scenario.log(EXCERPT + new TimelineText(theTimeline()).excerpt(endedAt));
+        scenario.log(EVIDENCE + folder);
+        var linkedOnly = Set.of(FailureEvidence.PICTURE, FailureEvidence.TIMELINE);
         for (var text : texts.entrySet()) {
             Files.writeString(folder.resolve(text.getKey()), text.getValue());
-            if (!text.getValue().isBlank()) {
+            if (!text.getValue().isBlank() && !linkedOnly.contains(text.getKey())) {
                 Serenity.recordReportData().withTitle(text.getKey()).andContents(text.getValue());
             }
         }

@@ -2,15 +2,20 @@ package turtlelab.features.steps;
 
 import io.cucumber.java.ParameterType;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.actors.OnStage;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
+import turtlelab.features.lab.ScenarioWarnings;
+import turtlelab.features.timeline.Timeline;
+import turtlelab.labctl.fault.schedule.ApplicationScript;
 
 /** The Cucumber parameter types of the steps, and the operator actor. */
 public final class StepParameters {
@@ -20,7 +25,7 @@ public final class StepParameters {
     /** A client of the cluster, with its own login, watch, lease and lock. */
     @ParameterType(NAME)
     public Actor client(String name) {
-        if (RunCommands.as(theOperator()).isProcess(name)) {
+        if (RunProcesses.as(theOperator()).isProcess(name)) {
             throw new IllegalArgumentException(("%s is a process, and this step would act in its place:"
                             + " use a step for processes, or another name for the client")
                     .formatted(name));
@@ -68,6 +73,25 @@ public final class StepParameters {
         return TestTimeouts.of(duration(number, unit));
     }
 
+    /** The faults that random ones include only on request. */
+    @ParameterType("process pauses and fast clocks|fast clocks and process pauses|process pauses|fast clocks")
+    public Set<ApplicationScript.OptionalFault> extras(String words) {
+        var faults = EnumSet.noneOf(ApplicationScript.OptionalFault.class);
+        if (words.contains("pauses")) {
+            faults.add(ApplicationScript.OptionalFault.PROCESS_PAUSE);
+        }
+        if (words.contains("clocks")) {
+            faults.add(ApplicationScript.OptionalFault.FAST_CLOCK);
+        }
+        return faults;
+    }
+
+    /** A number of things. */
+    @ParameterType("no|[0-9]{1,9}")
+    public Long count(String word) {
+        return word.equals("no") ? 0 : Long.parseLong(word);
+    }
+
     /** An etcd permission type. */
     @ParameterType("read and write|read|write")
     public String access(String words) {
@@ -80,5 +104,13 @@ public final class StepParameters {
 
     static ScenarioLab theLab() {
         return ScenarioLabHolder.current().lab();
+    }
+
+    static Timeline theTimeline() {
+        return ScenarioLabHolder.current().timeline();
+    }
+
+    static ScenarioWarnings theWarnings() {
+        return ScenarioLabHolder.current().warnings();
     }
 }

@@ -5,23 +5,33 @@ import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.base.Skip;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLab;
+import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultSpec;
-import turtlelab.labctl.provider.LabProvider;
 
 /** Tasks that inject and heal faults, and stop and start nodes. */
 public final class InjectFaults {
 
     private InjectFaults() {}
 
+    /** Skips the scenario if its lab does not support this fault, or could not recover from it. */
+    public static void skipUnlessPossible(ScenarioLab lab, FaultSpec fault) {
+        var unsupported = new SupportedFaults(lab.live()).unsupportedReason(fault);
+        Skip.unless(unsupported.isEmpty(), unsupported.orElse(""));
+        if (fault.kind().isIrreversible()) {
+            lab.requireDisposable("the fault " + fault.spelling());
+        }
+    }
+
     public static Performable with(FaultSpec fault) {
         return Task.where("{0} injects the fault " + fault.spelling(), (Actor actor) -> {
-            RunCommands.as(actor).markFault();
+            RunProcesses.as(actor).markFault();
             Waits.run(() -> RunTheLab.as(actor).lab().inject(fault));
-            RunCommands.as(actor).requireNoBypass();
+            RunProcesses.as(actor).requireNoBypass();
         });
     }
 
@@ -45,7 +55,7 @@ public final class InjectFaults {
 
     public static Performable byResuming(NodeSpec turtle) {
         return LabOperation.task("{0} resumes " + turtle.name(), lab -> {
-            LabProvider.of(lab.live()).resume(lab.live().spec().node(turtle.name()));
+            lab.resume(lab.live().spec().node(turtle.name()));
             lab.timeline().add("resumed: " + turtle.name());
         });
     }

@@ -9,7 +9,6 @@ import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.questions.TheKeyValue;
-import turtlelab.labctl.provider.LabProvider;
 
 /**
  * A task that sends a linearizable read to a paused node and resumes it while the request is
@@ -26,7 +25,7 @@ public final class ReadFromPausedNode {
                     () -> TheKeyValue.at(turtle, RangeQuery.of(key)).answeredBy(actor);
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 var answer = threads.submit(question);
-                LabProvider.of(lab.live()).resume(turtle);
+                lab.resume(turtle);
                 lab.timeline().add("resumed: " + turtle.name());
                 var _ = answer.get(); // the actor remembers it
             } catch (InterruptedException | ExecutionException e) {

@@ -2,8 +2,12 @@ package turtlelab.features.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.features.base.Waits;
@@ -50,6 +54,40 @@ class ProcessGroupIT {
             assertThat(command.await(TIMEOUT)).hasValue(0);
             assertThat(command.output()).hasSize(OutputTail.MAX_BYTES).endsWith("y\nend\n");
             assertThat(command.outputFrom(0).isTruncated()).isTrue();
+        }
+    }
+
+    private static ProcessGroup startApp(String script, String onTerm) {
+        var environment = new HashMap<>(System.getenv());
+        environment.put("APP", "trap '%s' TERM; echo up; while :; do sleep 0.1; done".formatted(onTerm));
+        var app = ProcessGroup.startSupervised(new ShellScript(script, environment, Path.of(".")), OutputListener.NONE);
+        assertThat(Waits.until(TIMEOUT, () -> app.output().contains("up"))).isTrue();
+        return app;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "sh -c \"$APP\" | 5",
+                "exec sh -c \"$APP\" | 5",
+                "cd /; sh -c \"$APP\"; echo next | 5",
+                "sh -c \"$APP\" & wait | 143",
+                "sh -c 'sh -c \"$APP\"; echo next' | 143"
+            })
+    void aProgramFinishesItsShutdownHoweverItWasStarted(String script, int exitCode) {
+        try (var app = startApp(script, "sleep 0.3; echo resigned; exit 5")) {
+            app.signal(Signal.STOP);
+            assertThat(app.terminate(TIMEOUT)).isTrue();
+            assertThat(app.output()).contains("resigned").doesNotContain("next");
+            assertThat(app.await(Duration.ZERO)).hasValue(exitCode);
+        }
+    }
+
+    @Test
+    void aProgramThatIgnoresSigtermIsNotReportedAsEnded() {
+        try (var app = startApp("sh -c \"$APP\" & wait", "")) {
+            assertThat(app.terminate(Duration.ofMillis(200))).isFalse();
         }
     }
 }

@@ -19,17 +19,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.base.Json;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.labctl.scenario.TestPlan;
 
-/** The table in which each assertion step is true once, and false once. */
+/** The tables in which each assertion step is true once, and false once. */
 @StartsCluster
 class AssertionTableIT {
-    private static final Path TABLE = Path.of("src/test/resources/turtlelab/features/runner/assertions.feature")
-            .toAbsolutePath();
+    private static List<Path> tables() {
+        var folder = Path.of("src/test/resources/turtlelab/features/runner").toAbsolutePath();
+        return List.of(folder.resolve("assertions.feature"), folder.resolve("invariants.feature"));
+    }
 
     /** A scenario has one history, so the step is true in {@code application.feature} instead. */
     private static final String ONCE_PER_SCENARIO = "the history is linearizable";
@@ -46,8 +50,8 @@ class AssertionTableIT {
                 paired.add(patterns.getLast());
             }
         });
-        try (var cucumber = new CucumberLauncher(
-                new TestPlan.Selection(List.of(TABLE.toUri().toString()), "", "", List.of(), List.of()))) {
+        var features = tables().stream().map(it -> it.toUri().toString()).toList();
+        try (var cucumber = new CucumberLauncher(new TestPlan.Selection(features, "", "", List.of(), List.of()))) {
             cucumber.dryRun(listener);
         }
 
@@ -58,19 +62,20 @@ class AssertionTableIT {
                 .isSubsetOf(paired);
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("tables")
     @Tag(LongTags.EXTENDED)
     @Timeout(1500)
-    void eachScenarioFailsAtItsLastStep(@TempDir Path folder) throws Exception {
-        var lines = Files.readAllLines(TABLE);
+    void eachScenarioFailsAtItsLastStep(Path table, @TempDir Path folder) throws Exception {
+        var lines = Files.readAllLines(table);
         var lastSteps = IntStream.rangeClosed(1, lines.size())
                 .filter(it -> lines.get(it - 1).startsWith("    * ")
                         && (it == lines.size() || lines.get(it).isEmpty()))
-                .mapToObj(it -> TABLE + ":" + it)
+                .mapToObj(it -> table + ":" + it)
                 .toList();
         var lab = new CommandLineLab(folder);
 
-        var run = lab.startScript("labctl test --no-html --json %s >results".formatted(TABLE), "output");
+        var run = lab.startScript("labctl test --no-html --json %s >results".formatted(table), "output");
         try {
             assertThat(run.waitFor()).as(lab::output).isEqualTo(7);
         } finally {

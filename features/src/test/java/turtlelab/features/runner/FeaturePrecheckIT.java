@@ -67,6 +67,8 @@ class FeaturePrecheckIT {
             delimiter = ';',
             value = {
                 "* the fault \"isolat leader\" is injected; did you mean 'isolate'",
+                "* the fault script \"gone.yaml\" is run; gone.yaml",
+                "* this fault script is run:\\n```\\nat 1s: kil app\\n```; did you mean 'kill'",
                 "* I run:; needs a doc string",
                 "* writes fail\\n| a |; takes no doc string",
                 "Scenario: z\\n* writes fail; has no lab",
@@ -146,5 +148,18 @@ class FeaturePrecheckIT {
         assertThat(labctlTest(START + String.join("\n", steps), "--dry-run"))
                 .as(output::toString)
                 .isZero();
+    }
+
+    @Test
+    void anActionAfterThenIsAWarningThatOnlyItsOwnOptionRefuses() throws IOException {
+        var feature = START + "Then the process app is stopped\nAnd I wait 1 ms\n"
+                + "But the cluster is healed\nWhen turtle1 is killed\n";
+
+        assertThat(labctlTest(feature, "--dry-run", "--strict")).isZero();
+        assertThat(output.toString(UTF_8))
+                .containsSubsequence(
+                        "feature:4: ", "the process app exits with 0", "feature:6: ", "every node is healthy")
+                .doesNotContain("feature:5", "feature:7");
+        assertThat(labctlTest(feature, "--dry-run", "--fail-on-warning")).isEqualTo(1);
     }
 }

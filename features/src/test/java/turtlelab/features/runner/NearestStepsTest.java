@@ -11,6 +11,8 @@ class NearestStepsTest {
             delimiter = '|',
             value = {
                 "a 3-node etcd cluster | a healthy lab of {int} turtle(s)",
+                "the key \"k\" has the value \"v\" | {client} reads {string} = {string}",
+                "there are no keys with prefix \"jobs/\" | there is/are {count} key(s) under {string}",
                 "I kill the leader | the leader is killed",
                 "the cluster should be healthy within 20 seconds | within {limit} the lab is healthy",
                 "a new leader should be elected within 10 seconds | within {limit} the others agree on a new leader",

@@ -12,7 +12,6 @@ import turtlelab.labctl.lab.RelayMode;
  *
  * @param spec the running lab's configuration, or the template of temporary labs
  * @param runningLab empty to use temporary labs
- * @param strict whether skips and warnings fail the run
  */
 public record TestPlan(
         Selection selection,
@@ -20,8 +19,19 @@ public record TestPlan(
         Optional<LiveLab> runningLab,
         RelayMode relay,
         int timeoutFactor,
-        boolean strict,
+        Strictness strictness,
+        Seeds seeds,
         Output output) {
+    /**
+     * What fails a run, apart from a failed step.
+     *
+     * @param strict a skipped scenario, an unexpected exit, and Examples without rows
+     * @param failOnWarning every warning
+     */
+    public record Strictness(boolean strict, boolean failOnWarning) {}
+
+    /** The consecutive seeds of random faults. All scenarios run once for each, until one fails. */
+    public record Seeds(long first, int count) {}
 
     /**
      * The scenarios to run, and the user's own steps.

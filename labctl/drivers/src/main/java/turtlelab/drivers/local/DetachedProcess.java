@@ -117,15 +117,10 @@ public final class DetachedProcess {
     }
 
     private List<String> detached(List<String> prefix, ShellCommand daemon) {
-        var args = new ArrayList<>(detachPrefix());
+        var args = new ArrayList<>(ProcessCommands.detachPrefix());
         args.addAll(prefix);
         args.addAll(pidFile().wrap(daemon.args()));
         return args;
-    }
-
-    /** The best available command prefix for detaching a program from our terminal. */
-    public static List<String> detachPrefix() {
-        return ProcessCommands.detachPrefix();
     }
 
     /** Whether this variable of the caller's shell would change the daemon's behaviour. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.common.base.DebugLog;
+import turtlelab.common.host.ProcessCommands;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.ExitWatchdog;
@@ -43,6 +45,7 @@ import turtlelab.labctl.scenario.TestPlan;
             "  labctl test --init",
             "  labctl test --steps",
             "  labctl test billing.feature --engine etcd --tls",
+            "  labctl test election.feature --repeat 10",
             "  labctl test --running           on the machines of `vagrant up`"
         })
 public final class TestCommand implements Callable<Integer> {
@@ -69,6 +72,18 @@ public final class TestCommand implements Callable<Integer> {
 
     @Option(names = "--strict", description = "Fail if a scenario is skipped, or a process exits unexpectedly.")
     private boolean strict;
+
+    @Option(names = "--fail-on-warning", description = "Fail on every warning, such as of a step that proves nothing.")
+    private boolean failOnWarning;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Seed of the random faults (default: a new one).")
+    private long seed = new SplittableRandom().nextInt(1_000_000);
+
+    @Option(
+            names = "--repeat",
+            paramLabel = "N",
+            description = "Run with N consecutive seeds, and stop at the first that fails.")
+    private int repeat = 1;
 
     @Option(names = "--init", description = "Write starter.feature, and run nothing.")
     private boolean init;
@@ -133,7 +148,10 @@ public final class TestCommand implements Callable<Integer> {
         } catch (FileAlreadyExistsException _) {
             throw OptionValues.invalid(STARTER + " already exists: rename it first");
         }
-        options.session().streams().out().printf("Wrote %1$s. Run it with `labctl test --strict %1$s`.%n", STARTER);
+        options.session()
+                .streams()
+                .out()
+                .printf("Wrote %1$s. Run it with `labctl test --strict --fail-on-warning %1$s`.%n", STARTER);
         return ExitCodes.OK;
     }
 
@@ -143,10 +161,16 @@ public final class TestCommand implements Callable<Integer> {
         if (timeoutFactor < 1 || timeoutFactor > MAX_TIMEOUT_FACTOR) {
             throw OptionValues.invalid("--timeout-factor %d: use 1 to %d".formatted(timeoutFactor, MAX_TIMEOUT_FACTOR));
         }
+        if (repeat < 1) {
+            throw OptionValues.invalid("--repeat %d: use 1 or more".formatted(repeat));
+        }
+        var strictness = new TestPlan.Strictness(strict, failOnWarning);
+        var seeds = new TestPlan.Seeds(seed, repeat);
         var output = new TestPlan.Output(folder.resolve(report).normalize(), !noHtml, json, dryRun);
         if (!running) {
             var template = temporary.template(options, Optional.empty());
-            return new TestPlan(selected, template, Optional.empty(), temporary.relay(), timeoutFactor, strict, output);
+            return new TestPlan(
+                    selected, template, Optional.empty(), temporary.relay(), timeoutFactor, strictness, seeds, output);
         }
         if (temporary.isGiven()) {
             throw OptionValues.invalid(
@@ -154,7 +178,8 @@ public final class TestCommand implements Callable<Integer> {
         }
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
-        return new TestPlan(selected, lab.spec(), Optional.of(lab), temporary.relay(), timeoutFactor, strict, output);
+        return new TestPlan(
+                selected, lab.spec(), Optional.of(lab), temporary.relay(), timeoutFactor, strictness, seeds, output);
     }
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
@@ -176,7 +201,7 @@ public final class TestCommand implements Callable<Integer> {
             builder.environment().put(DebugOutput.VARIABLE, "1");
         }
         var child = builder.inheritIO().start();
-        try (var _ = ExitWatchdog.start(ShellCommand.of("sh", "-c", "kill " + child.pid()));
+        try (var _ = ExitWatchdog.start(ShellCommand.of(ProcessCommands.terminate(child.pid())));
                 var _ = CtrlCHandler.interruptsThisThread(child::destroy)) {
             return child.onExit().join().exitValue(); // also after Ctrl-C, until it has cleaned up
         }

@@ -1,5 +1,5 @@
 # Replace the etcdctl command by your application. It finds the cluster in ETCDCTL_ENDPOINTS.
-# `labctl test --steps` lists all steps.
+# Run it with `labctl test --strict --fail-on-warning starter.feature`. `labctl test --steps` lists all steps.
 Feature: My application under faults
 
   Background:

@@ -1,16 +1,16 @@
-package turtlelab.features.runner;
+package turtlelab.features.base;
 
 import java.net.URI;
 import java.nio.file.Path;
 
 /** A formatter of {@code FILE:LINE}, relative to the working directory where possible. */
-record FeatureLocations(Path folder) {
+public record FeatureLocations(Path folder) {
 
-    String of(URI feature, int line) {
+    public String of(URI feature, int line) {
         return name(feature) + ":" + line;
     }
 
-    String name(URI feature) {
+    public String name(URI feature) {
         if (!"file".equals(feature.getScheme())) {
             return feature.getSchemeSpecificPart();
         }

@@ -1,0 +1,43 @@
+package turtlelab.features.lab;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The warnings of one scenario, each with the location of its step. Only the scenario's thread changes it. */
+public final class ScenarioWarnings {
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final AtomicInteger stepNumber = new AtomicInteger();
+    private String location = "";
+
+    /** Notes that the step at this {@code FILE:LINE} begins. */
+    public void beginStep(String stepLocation) {
+        location = stepLocation;
+        stepNumber.incrementAndGet();
+    }
+
+    /** The location of the current step. */
+    public String location() {
+        return location;
+    }
+
+    /** The position of the current step in its scenario, from 1. */
+    public int stepNumber() {
+        return stepNumber.get();
+    }
+
+    /** Adds a warning about the current step. */
+    public void add(String text) {
+        add(location, text);
+    }
+
+    /** Adds a warning about an earlier step. */
+    public void add(String stepLocation, String text) {
+        warnings.add(stepLocation + ": " + text);
+    }
+
+    public List<String> all() {
+        return List.copyOf(warnings);
+    }
+}

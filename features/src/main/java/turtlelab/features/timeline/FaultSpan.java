@@ -1,0 +1,29 @@
+package turtlelab.features.timeline;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A fault of a scenario, from its injection until its healing began.
+ *
+ * @param words what it did, with the names of its nodes
+ * @param script the fault in the syntax of a script, without its duration
+ * @param lanes the nodes and processes that it affected
+ * @param to empty while it is active; equal to {@code from} for a fault that has no duration
+ */
+public record FaultSpan(String words, String script, List<String> lanes, Duration from, Optional<Duration> to) {
+    FaultSpan endingAt(Duration end) {
+        return new FaultSpan(words, script, lanes, from, Optional.of(Collections.max(List.of(from.plusNanos(1), end))));
+    }
+
+    boolean isInstant() {
+        return to.equals(Optional.of(from));
+    }
+
+    /** Whether it was active at some time of this period. */
+    public boolean overlaps(Duration start, Duration end) {
+        return from.compareTo(end) <= 0 && to.orElse(start).compareTo(start) >= 0;
+    }
+}
