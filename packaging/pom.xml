@@ -347,6 +347,34 @@
                   </when>
                   <mode>0755</mode>
                 </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/share/examples/election/faulty/</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/share/examples/election/fixed/</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/share/examples/election/late/</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/share/examples/patroni/database</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
               </rules>
             </ruleset>
             <ruleset>
