@@ -77,7 +77,7 @@ public final class BackgroundCheck implements AutoCloseable {
     public void requireSuccess(Duration after) {
         if (!Waits.until(RUN_TIMEOUT.multipliedBy(3), () -> hasVerdict(after))) {
             throw new AssertionError(
-                    "the command \"%s\" does not run, so the invariant was not exercised".formatted(shell.text()));
+                    "the command `%s` does not run, so the invariant was not exercised".formatted(shell.text()));
         }
         requireNoFailure();
     }
@@ -89,7 +89,7 @@ public final class BackgroundCheck implements AutoCloseable {
     private synchronized void requireNoFailure() {
         if (firstFailure.isPresent()) {
             var first = firstFailure.get();
-            var text = "the command \"%s\" failed in %d of %d runs".formatted(shell.text(), failures, runs);
+            var text = "the command `%s` failed in %d of %d runs".formatted(shell.text(), failures, runs);
             throw timeline.fail(
                     new Timeline.Violation(first.from(), first.to(), List.of(lane), text),
                     "; the first, at %s, %s".formatted(TimelineText.seconds(first.from()), first.message()));
