@@ -1,6 +1,7 @@
 package turtlelab.features.runner;
 
 import io.cucumber.core.gherkin.FeatureParserException;
+import io.cucumber.messages.types.Envelope;
 import io.cucumber.plugin.ConcurrentEventListener;
 import io.cucumber.plugin.event.EventPublisher;
 import io.cucumber.plugin.event.Node;
@@ -98,6 +99,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     @Override
     public void setEventPublisher(EventPublisher publisher) {
         ownSteps.setEventPublisher(publisher);
+        publisher.registerHandlerFor(Envelope.class, new OutlineCheck(locations, warnings::add)::check);
         claims.setEventPublisher(publisher);
         publisher.registerHandlerFor(TestSourceRead.class, this::checkEncoding);
         publisher.registerHandlerFor(

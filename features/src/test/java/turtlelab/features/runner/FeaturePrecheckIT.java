@@ -82,6 +82,20 @@ class FeaturePrecheckIT {
     }
 
     @Test
+    void aPlaceholderWithoutAColumnIsWarnedOf() throws IOException {
+        var outline = """
+            Scenario Outline: z
+            * a healthy lab
+            * Ada puts "<price>" = "<b><prize></b>"
+            Examples:
+            | price |
+            | 3 |
+            """;
+        assertThat(labctlTest(START + outline, "--dry-run")).isZero();
+        assertThat(output.toString(UTF_8)).contains("<prize> stays as it is").doesNotContain("<price>", "<b>");
+    }
+
+    @Test
     void naturalSpellingsAreDefined() throws IOException {
         var steps = """
                 * every member is healthy within 1 minute

@@ -1,6 +1,7 @@
 package turtlelab.labctl.bench;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +47,8 @@ public final class WarmBench {
     public WarmBench(Plan plan, ProgressReporter progress) {
         this.plan = plan;
         this.progress = progress;
-        this.workloads = WORKLOADS.stream()
-                .filter(workload -> plan.includes(workload.name()))
-                .toList();
+        this.workloads = new ArrayList<>(WORKLOADS);
+        workloads.removeIf(workload -> !plan.includes(workload.name()));
     }
 
     /**
@@ -93,11 +93,20 @@ public final class WarmBench {
                 progress.note("starting three nodes of " + engine);
                 labs.put(engine, BenchLab.create(engine, plan));
             }
+            labs.values().forEach(this::skipMissingV2);
             measure(labs);
             return results;
         } finally {
             labs.values().forEach(BenchLab::close);
             guard.close();
+        }
+    }
+
+    /** Without the API, every read would count as the quick response for a missing key. */
+    private void skipMissingV2(BenchLab lab) {
+        var reason = lab.live().engine().explainMissingV2();
+        if (reason.isPresent() && workloads.removeIf(V2Workload.class::isInstance)) {
+            progress.note("skipping the v2 workloads, since " + reason.get());
         }
     }
 

@@ -17,7 +17,7 @@ public final class LabFileTemplate {
             # What Vagrant's machines boot: a name, or { url: URL } of a .box file or a catalog
             #box: centos/stream10
 
-            # What they run: turtled, or etcd, if it is installed
+            # What they run: turtled, the installed etcd, or a release such as etcd@3.6
             #engine: turtled
 
             # Whether all ports require mutual TLS; labctl issues the certificates
