@@ -68,12 +68,12 @@ record ClusterVersion(LiveLab lab, ProgressReporter progress) {
         }
         // Only a version that a downgrade can lead to tells whether one is still in progress.
         boolean tells = EtcdFeature.DOWNGRADE.isIn("3." + (minor + 1) + ".0");
-        progress.note(
-                await(() -> isEverywhere(minor) && !isDowngrading(tells), minor)
-                        ? "the cluster version is 3." + minor
-                        : ("the cluster version is not 3.%d yet;"
-                                        + " if a downgrade is enabled, run `labctl ctl downgrade cancel`")
-                                .formatted(minor));
+        if (await(() -> isEverywhere(minor) && !isDowngrading(tells), minor)) {
+            progress.note("the cluster version is 3." + minor);
+        } else {
+            progress.note("the cluster version is not 3.%d yet;".formatted(minor)
+                    + " if a downgrade is enabled, run `labctl ctl downgrade cancel`");
+        }
     }
 
     private boolean await(BooleanSupplier condition, int minor) throws InterruptedException {
