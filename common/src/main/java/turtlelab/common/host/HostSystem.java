@@ -9,10 +9,15 @@ public enum HostSystem {
     MAC,
     WINDOWS;
 
-    private static final HostSystem CURRENT = named(System.getProperty("os.name", ""));
+    private static final HostSystem CURRENT = named(reportedName());
 
     public static HostSystem current() {
         return CURRENT;
+    }
+
+    /** The system's name as Java reports it, such as {@code Mac OS X}. */
+    public static String reportedName() {
+        return System.getProperty("os.name", "");
     }
 
     public static boolean isWindows() {

@@ -1,6 +1,7 @@
 package turtlelab.labctl.tools;
 
 import java.util.Locale;
+import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.setting.EtcdFeature;
 
@@ -9,7 +10,7 @@ public record Platform(String os, String arch) {
 
     /** The platform that labctl runs on. */
     public static Platform ofHost() {
-        return of(System.getProperty("os.name"), System.getProperty("os.arch"));
+        return of(HostSystem.reportedName(), System.getProperty("os.arch"));
     }
 
     /** The platform of virtual machines, which have the CPU of their host. */

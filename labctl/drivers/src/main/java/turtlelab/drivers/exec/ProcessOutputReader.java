@@ -2,6 +2,7 @@ package turtlelab.drivers.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,7 +25,8 @@ record ProcessOutputReader(ShellCommand command, Process process) {
     /** Reads the whole stream, up to the size limit. */
     CompletableFuture<String> readAll(InputStream from) {
         return async(() -> {
-            var bytes = from.readNBytes(MAX_OUTPUT_BYTES + 1);
+            // On Windows, stderr is a bare FileInputStream, whose own bulk reads may seek in the pipe and fail.
+            var bytes = new BufferedInputStream(from).readNBytes(MAX_OUTPUT_BYTES + 1);
             if (bytes.length > MAX_OUTPUT_BYTES) {
                 throw new CommandFailedException(command, "it wrote more than " + MAX_OUTPUT_MIB + " MiB");
             }
