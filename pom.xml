@@ -82,6 +82,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <cucumber.version>7.31.0</cucumber.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <re2j.version>1.8</re2j.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
     <h2.version>2.4.240</h2.version>
@@ -262,6 +263,11 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

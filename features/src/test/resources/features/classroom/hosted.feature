@@ -53,3 +53,16 @@ Feature: A class from one link
     Then the participant reads "The lesson is done."
     And the tab is closed
     And the trainer sees 3 seats that are done, and opens the view of the last
+
+  Scenario: A seat fits a laptop, and follows the agenda
+    Given a trainer hosts a class in another network namespace
+    When Ada opens the link, and takes a seat
+    Then the participant reads "Welcome, Ada"
+    When the participant presses "Raise hand"
+    Then the participant reads "Lower hand"
+    When the participant types "labctl lesson start quorum --step 4"
+    Then the cluster is readable, and the command box is from 300 to 350 pixels high
+    When the participant types "labctl lesson solve"
+    And the participant presses "Next lesson"
+    Then the participant reads "An election and a split vote"
+    And the cluster is readable, and the command box is from 20 to 40 pixels high

@@ -70,7 +70,7 @@ public final class HostedClassSteps {
         }
         page = new ViewPage(browsers.get(name).driver());
         page.visit(address);
-        page.resize(1360, 800);
+        page.resize(1366, 650);
     }
 
     @When("{word} opens the link, and takes a seat")
@@ -104,7 +104,7 @@ public final class HostedClassSteps {
         page.fill("#line", line + Keys.ENTER);
         page.await(
                 line + " has run",
-                () -> page.count("#transcript .typed") > before && page.count("#cancel[hidden]") == 1);
+                () -> page.count("#transcript .typed") > before && page.count("#transcript .running") == 0);
     }
 
     @When("the participant types the commands of step {int}")
@@ -121,6 +121,19 @@ public final class HostedClassSteps {
                 .results()
                 .toList();
         types("labctl lesson answer " + found.getLast().group(1));
+    }
+
+    @When("the participant presses {string}")
+    public void presses(String label) {
+        page.press(label);
+    }
+
+    @Then("the cluster is readable, and the command box is from {int} to {int} pixels high")
+    public void fitsTheLaptop(int least, int most) throws IOException {
+        page.await("the box's size", () -> page.minHeight("#console") >= least && page.minHeight("#console") <= most);
+        Screenshots.save("hosted-laptop-" + page.count(".turtle") + "-" + least, page);
+        UsabilitySteps.awaitLargeTurtles(page);
+        UsabilitySteps.assertAccessible(page);
     }
 
     @When("the participant goes on")

@@ -74,6 +74,12 @@ public final class UsabilitySteps {
         }
     }
 
+    /** WCAG asks for targets of 24 pixels; a line of text that is 11 pixels high has letters of about 9. */
+    static void awaitLargeTurtles(ViewPage page) {
+        page.await(
+                "large turtles", () -> page.minHeight(".turtle .shell") >= 24 && page.minHeight(".turtle .name") >= 11);
+    }
+
     @Then("no label covers another turtle")
     public void nothingOverlaps() {
         assertThat(page().driver().executeScript(OVERLAPS)).isEqualTo(List.of());
@@ -81,9 +87,13 @@ public final class UsabilitySteps {
 
     @Then("axe-core finds nothing serious")
     public void isAccessible() throws IOException {
-        try (var axe = Objects.requireNonNull(getClass().getResourceAsStream("/axe.min.js"))) {
+        assertAccessible(page());
+    }
+
+    static void assertAccessible(ViewPage page) throws IOException {
+        try (var axe = Objects.requireNonNull(UsabilitySteps.class.getResourceAsStream("/axe.min.js"))) {
             var script = new String(axe.readAllBytes(), UTF_8) + AXE;
-            assertThat(page().driver().executeScript(script)).isEqualTo(List.of());
+            assertThat(page.driver().executeScript(script)).isEqualTo(List.of());
         }
     }
 

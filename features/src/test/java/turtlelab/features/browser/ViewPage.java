@@ -55,6 +55,14 @@ record ViewPage(RemoteWebDriver driver) {
         return String.join("\n", all(selector, "it.innerText ?? it.textContent"));
     }
 
+    /** The height in pixels of the smallest matching element; 0 if there is none. */
+    double minHeight(String selector) {
+        return all(selector, "it.getBoundingClientRect().height").stream()
+                .mapToDouble(Double::parseDouble)
+                .min()
+                .orElse(0);
+    }
+
     int count(String selector) {
         return driver.findElements(By.cssSelector(selector)).size();
     }

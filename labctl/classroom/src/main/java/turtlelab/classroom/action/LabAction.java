@@ -77,7 +77,9 @@ public record LabAction(Type verb, List<String> words) {
         INCIDENT_START_ETCD(ArgType.NAME),
         INCIDENT_HINT,
         INCIDENT_FINISH,
-        INCIDENT_GIVE_UP;
+        INCIDENT_GIVE_UP,
+        RAISE_HAND,
+        LOWER_HAND;
 
         private final List<ArgType> argTypes;
 

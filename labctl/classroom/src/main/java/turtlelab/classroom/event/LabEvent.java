@@ -198,7 +198,8 @@ public sealed interface LabEvent {
             Map<String, String> warnings,
             boolean wasChecked,
             boolean deadEnd,
-            Optional<String> result) {}
+            Optional<String> result,
+            boolean settingUp) {}
 
     /** The built-in lessons and incidents, and the names of the completed lessons. */
     @JsonTypeName("course")

@@ -7,13 +7,16 @@ import turtlelab.common.text.WordWrap;
 
 /** A builder of word-wrapped terminal lines. A command in backticks stays on one line. */
 public final class WrappedText {
+    /** The width for a reader that wraps each paragraph itself. */
+    public static final int UNWRAPPED = 1_000_000;
+
     private static final int MAX_WIDTH = 88;
 
     private final int width;
     private final List<String> lines = new ArrayList<>();
 
     public WrappedText(int width) {
-        this.width = Math.min(width, MAX_WIDTH);
+        this.width = width == UNWRAPPED ? width : Math.min(width, MAX_WIDTH);
     }
 
     /** Minutes and seconds. */

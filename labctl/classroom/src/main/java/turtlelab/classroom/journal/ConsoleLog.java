@@ -3,14 +3,18 @@ package turtlelab.classroom.journal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import turtlelab.classroom.action.CommandConsole;
 
 /** The transcript of a command box. It keeps the latest lines, for any number of readers. */
 public final class ConsoleLog {
-    private static final int MAX_LINES = 1000;
-    private static final int MAX_LINE_LENGTH = 1000;
+    private static final int MAX_LINES = 3000;
+    private static final int MAX_LENGTH = 2 << 20;
 
     private final Duration longPoll;
     private final Deque<CommandConsole.Line> lines = new ArrayDeque<>();
@@ -18,6 +22,9 @@ public final class ConsoleLog {
     /** It begins at the time, so that the number of an earlier server's reader is lower. */
     private long last;
 
+    private final Set<Long> active = new LinkedHashSet<>();
+    private long length;
+    private boolean hasDropped;
     private int running;
     private String status = "";
 
@@ -26,11 +33,30 @@ public final class ConsoleLog {
         last = wall.millis() * 1000;
     }
 
-    public synchronized void add(String kind, String text) {
-        lines.add(new CommandConsole.Line(
-                kind, text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text));
-        if (lines.size() > MAX_LINES) {
-            lines.remove();
+    /** Adds a typed command, and returns its number. It is active until {@link #end}. */
+    public synchronized long begin(String typed) {
+        long command = last + 1;
+        active.add(command);
+        add(command, "command", typed);
+        return command;
+    }
+
+    public synchronized void end(long command) {
+        active.remove(command);
+        add("state", "");
+    }
+
+    /** Adds a line that belongs to no command. */
+    public void add(String kind, String text) {
+        add(0, kind, text);
+    }
+
+    public synchronized void add(long command, String kind, String text) {
+        lines.add(new CommandConsole.Line(kind, text, command));
+        length += text.length();
+        while (lines.size() > MAX_LINES || length > MAX_LENGTH) {
+            length -= lines.remove().text().length();
+            hasDropped = true;
         }
         last++;
         notifyAll();
@@ -53,13 +79,15 @@ public final class ConsoleLog {
             TimeUnit.NANOSECONDS.timedWait(this, longPoll.toNanos());
         }
         long missing = Math.clamp(last - after, 0, lines.size());
-        return new CommandConsole.Update(
-                last,
-                lines.stream()
-                        .skip(lines.size() - missing)
-                        .filter(it -> !it.kind().equals("state"))
-                        .toList(),
-                running,
-                status);
+        var news = new ArrayList<CommandConsole.Line>();
+        if (hasDropped && last - after > lines.size()) {
+            news.add(new CommandConsole.Line(
+                    "failure", "Earlier output is cut off: the box keeps " + MAX_LINES + " lines.", 0));
+        }
+        lines.stream()
+                .skip(lines.size() - missing)
+                .filter(it -> !it.kind().equals("state"))
+                .forEach(news::add);
+        return new CommandConsole.Update(last, news, running, status, List.copyOf(active));
     }
 }

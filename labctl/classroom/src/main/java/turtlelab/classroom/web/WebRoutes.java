@@ -46,6 +46,14 @@ public final class WebRoutes {
         });
     }
 
+    /** A {@code GET} of a link that opens in a new tab; the route itself checks the link's secret. */
+    public void link(String path, Handler handler) {
+        table.put(path, http -> {
+            guard.requireMethod(http, "GET");
+            handler.handle(http);
+        });
+    }
+
     /** A {@code POST} of the page itself, with the token. */
     public void change(String path, JsonHandler jsonHandler) {
         table.put(path, http -> {

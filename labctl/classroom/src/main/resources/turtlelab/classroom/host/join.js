@@ -1,7 +1,7 @@
 // @ts-check
 // Takes a seat, or returns to the one that this browser has.
 
-import { change, Refusal, SEAT_TOKEN } from "../web/server.js";
+import { post, Refusal, SEAT_TOKEN } from "../web/server.js";
 import { byId, write } from "../web/text.js";
 
 const [name, code] = ["name", "code"].map((id) => /** @type {HTMLInputElement} */ (byId(id)));
@@ -14,7 +14,7 @@ function warn(failure) {
 
 async function hasSeat() {
   if (!localStorage.getItem(SEAT_TOKEN)) return false;
-  return change("/present", {}).then(() => true, () => false);
+  return post("/present", {}).then(() => true, () => false);
 }
 
 let isJoining = false;
@@ -23,7 +23,7 @@ byId("joining").onsubmit = async (event) => {
   if (isJoining) return; // a second click would take a second seat
   isJoining = true;
   try {
-    const { token } = await change("/join", { name: name.value, code: code.value });
+    const { token } = await post("/join", { name: name.value, code: code.value });
     localStorage.setItem(SEAT_TOKEN, token);
     location.assign("/seat");
   } catch (failure) {

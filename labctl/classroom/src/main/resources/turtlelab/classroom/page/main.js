@@ -6,18 +6,19 @@ import { Graphs } from "./draw/graphs.js";
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
 import { Logs } from "./draw/logs.js";
-import { Pond, REDUCED_MOTION } from "./draw/diagram.js";
+import { ClusterDiagram, REDUCED_MOTION } from "./draw/diagram.js";
 import { Sequence } from "./draw/sequence.js";
 import { Timeline } from "./draw/timeline.js";
 import { Playhead } from "./model/playhead.js";
 import { CommandBox } from "./panel/console.js";
 import { CoursePanel } from "./panel/course.js";
 import { IncidentPanel } from "./panel/incident.js";
-import { Hands } from "./panel/actions.js";
+import { ActionBar } from "./panel/actions.js";
 import { listenToKeys } from "./panel/keyboard.js";
 import { LessonPanel } from "./panel/lesson.js";
-import { offerLooks } from "./panel/theme.js";
+import { setUpAppearance } from "./panel/theme.js";
 import { Replay } from "./panel/replay.js";
+import { SeatPanel } from "./panel/seat.js";
 import { SlowMotion } from "./panel/slow-motion.js";
 import { neededTools, Tools } from "./panel/tools.js";
 import { Stream } from "./stream.js";
@@ -31,19 +32,23 @@ const playhead = new Playhead();
 /** @type {import("./scene.js").Choice} */
 const choice = { turtle: "" };
 const slowMotion = new SlowMotion(playhead);
+const box = new CommandBox();
+const course = new CoursePanel(playhead);
 const parts = [
-  new Hands(choice, playhead),
+  box.layout,
+  new SeatPanel((command) => course.accept(command)),
+  new ActionBar(choice, playhead),
   slowMotion,
   new Tools(),
   new Announcements(),
-  new LessonPanel(playhead),
-  new CoursePanel(playhead),
+  new LessonPanel(playhead, box),
+  course,
   new IncidentPanel(),
   new Replay(stream, playhead),
   new Headline(stream),
-  new Pond(choice),
+  new ClusterDiagram(choice),
   new Graphs(),
-  new Logs(),
+  new Logs(choice),
   new Sequence((message) => slowMotion.createButtons(message)),
   new Lists(playhead),
   new Timeline(playhead),
@@ -59,11 +64,12 @@ function draw() {
   const state = live ? journal.latest : journal.stateAt(time);
   const { latest } = journal;
   const isStage = latest.clock.rate < 1 || neededTools(latest)?.includes("stage") === true;
-  for (const part of parts) part.draw({ journal, now, time, live, state, choice, isStage });
+  const isCompact = isStage || box.layout.isOpen;
+  for (const part of parts) part.draw({ journal, now, time, live, state, choice, isStage, isCompact });
 }
 
-offerLooks();
+setUpAppearance();
 listenToKeys();
 requestAnimationFrame(draw);
 void stream.follow();
-void new CommandBox().follow();
+void box.follow();

@@ -3,9 +3,9 @@
 
 /** @import { Seen } from "./model/events.js" */
 
-import { byId, write } from "../web/text.js";
+import { byId, element, write } from "../web/text.js";
 import { Announcements } from "./draw/announcements.js";
-import { Pond } from "./draw/diagram.js";
+import { ClusterDiagram } from "./draw/diagram.js";
 import { Logs } from "./draw/logs.js";
 import { Sequence } from "./draw/sequence.js";
 import { Journal } from "./model/journal.js";
@@ -19,7 +19,7 @@ journal.add(events, events.at(-1)?.at ?? 0);
 
 const stops = replayStops(events);
 const choice = { turtle: "" };
-const parts = [new Announcements(), new Pond(choice), new Logs(), new Sequence()];
+const parts = [new Announcements(), new ClusterDiagram(choice), new Logs(choice), new Sequence()];
 const slider = /** @type {HTMLInputElement} */ (byId("position"));
 
 /** @param {number} wanted */
@@ -28,7 +28,7 @@ function show(wanted) {
   const time = stops[position] ?? 0;
   const state = journal.stateAt(time);
   for (const part of parts) {
-    part.draw({ journal, now: time, time, live: false, state, choice, isStage: true });
+    part.draw({ journal, now: time, time, live: false, state, choice, isStage: true, isCompact: true });
   }
   const { lesson, changes: [key] } = state;
   write(byId("where"), lesson?.name ? `${lesson.title}, step ${lesson.step}` : "");
@@ -38,6 +38,22 @@ function show(wanted) {
   slider.valueAsNumber = position;
 }
 
+/** Marks the first stop of each step on the slider, and gives it a button. */
+function markSteps() {
+  let last = 0;
+  stops.forEach((time, position) => {
+    const step = journal.stateAt(time).lesson?.step ?? 0;
+    if (step > last) {
+      const jump = element("button", { type: "button" }, `Step ${step}`);
+      jump.onclick = () => show(position);
+      byId("marks").append(jump);
+      byId("ticks").append(element("option", { value: position }));
+      last = step;
+    }
+  });
+}
+
+markSteps();
 slider.max = String(stops.length - 1);
 slider.oninput = () => show(slider.valueAsNumber);
 byId("first").onclick = () => show(0);

@@ -5,7 +5,7 @@
  * What the user has picked.
  * @typedef {object} Choice
  * @property {string} turtle
- * @property {import("./panel/action-preview.js").Trial} [trial] the action being previewed
+ * @property {import("./panel/action-preview.js").Preview} [preview] the action being previewed
  */
 
 /**
@@ -17,6 +17,7 @@
  * @property {import("./model/state.js").State} state at that moment
  * @property {Choice} choice
  * @property {boolean} isStage whether Raft is shown message by message
+ * @property {boolean} isCompact whether the cluster has little height, beside the stage or the command box
  */
 
 export {};

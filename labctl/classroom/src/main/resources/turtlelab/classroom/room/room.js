@@ -1,7 +1,7 @@
 // @ts-check
 // Polls the roster every second, and warns when it is stale.
 
-import { change, Refusal } from "../web/server.js";
+import { post, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
 import { showLink } from "./invitation.js";
 import { actions, listOffers, showAgenda } from "./teacher-actions.js";
@@ -26,6 +26,7 @@ function show({ address, code, seats, predictions, offers, agenda, link, qr }) {
   write(byId("code"), code);
   write(byId("summary"), summary(seats));
   document.title = `${summary(seats)} · The room`;
+  document.body.classList.toggle("attended", seats.length > 0);
   byId("nobody").hidden = seats.length > 0;
   byId("table").hidden = seats.length === 0;
   const lessons = byLesson(seats);
@@ -47,7 +48,7 @@ function warn(sentence) {
 async function follow() {
   const late = new Promise((_, giveUp) => setTimeout(giveUp, TIMEOUT_MILLIS));
   try {
-    show(await Promise.race([change("/order/show", {}), late]));
+    show(await Promise.race([post("/order/show", {}), late]));
     heard = new Date();
     warn("");
   } catch (failure) {

@@ -1,7 +1,7 @@
 // @ts-check
 // The seats. Rows are changed in place, so that focus and a screen reader keep their place.
 
-import { element, write } from "../web/text.js";
+import { element, visible, write } from "../web/text.js";
 import { length, who } from "./seat-format.js";
 
 /** @typedef {import("./seat-format.js").Seat} Seat */
@@ -17,7 +17,7 @@ const LABELS = {
 
 /** A line for the seat, and one each for its failing check and its raised hand. */
 class Row {
-  name = element("td", { class: "free" });
+  name = element("td", { class: "free name" });
   hand = element("span", { class: "hand" });
   question = element("q");
   state = element("span", { class: "state" });
@@ -25,9 +25,9 @@ class Row {
   lesson = element("td", { class: "lesson" });
   step = element("td");
   incident = element("td", { class: "free" });
-  check = element("td", { colspan: 9, class: "free soft" });
+  check = element("td", { colspan: 9, class: "free soft check" });
   failing = element("tr", {}, element("td"), this.check);
-  numbers = [0, 1, 2].map(() => element("td", { class: "number" }));
+  numbers = ["number", "number count", "number count"].map((style) => element("td", { class: style }));
 
   /**
    * @param {Seat} seat
@@ -72,6 +72,7 @@ class Row {
     write(this.name, (seat.name || "no name") + lab);
     this.failing.hidden = !failingCheck;
     write(this.check, `Not yet: ${failingCheck}`);
+    this.node.title = visible(`Attempts: ${seat.attempts}, hints: ${seat.hints}. ${failingCheck}`);
     const [it] = incidents;
     const score = it ? `${it.name}: ${it.state}, ${it.points} points, ${it.minutes} min` : "";
     write(this.incident, score);

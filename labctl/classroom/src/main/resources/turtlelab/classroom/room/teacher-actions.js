@@ -1,7 +1,7 @@
 // @ts-check
 // What the teacher does: messages, resets, hands, CSV.
 
-import { change, Refusal } from "../web/server.js";
+import { post, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
 import { count, who } from "./seat-format.js";
 
@@ -28,7 +28,7 @@ let addressee;
  */
 async function give(name, body, then) {
   try {
-    write(byId("outcome"), then(await change(`/order/${name}`, body)));
+    write(byId("outcome"), then(await post(`/order/${name}`, body)));
   } catch (failure) {
     const why = failure instanceof Refusal ? failure.message : "the room does not answer";
     write(byId("outcome"), `Not done: ${why}`);

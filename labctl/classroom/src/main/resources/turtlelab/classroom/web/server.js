@@ -4,6 +4,9 @@
 /** Where a hosted seat's token is kept, so that a closed tab returns to it. */
 export const SEAT_TOKEN = "seat-token";
 
+/** Whether this page is that of a seat in a hosted class. */
+export const IS_HOSTED = location.pathname === "/seat";
+
 function keepToken() {
   const given = new URLSearchParams(location.hash.slice(1)).get("token");
   if (given === null) return false;
@@ -35,7 +38,7 @@ export function read(path, more = {}) {
  * @param {object} body
  * @throws {Refusal} with the server's message
  */
-export async function change(path, body) {
+export async function post(path, body) {
   const answer = await call(path, {
     method: "POST",
     headers: { "Content-Type": "application/json" },

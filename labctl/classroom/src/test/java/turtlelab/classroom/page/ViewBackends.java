@@ -1,11 +1,14 @@
 package turtlelab.classroom.page;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.classroom.action.ActionExecutor;
 import turtlelab.classroom.action.CommandConsole;
+import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.classroom.journal.EventFeed;
 
@@ -27,7 +30,8 @@ public final class ViewBackends {
                 streams,
                 actions,
                 new EchoConsole(new ConsoleLog(InstantSource.system(), Duration.ZERO)),
-                () -> Path.of("no-recording"));
+                () -> Path.of("no-recording"),
+                () -> SeatOverview.NONE);
     }
 
     private record EchoConsole(ConsoleLog log) implements CommandConsole {
@@ -39,6 +43,16 @@ public final class ViewBackends {
         @Override
         public void cancel() {
             log.add("failure", "cancelled");
+        }
+
+        @Override
+        public void cancel(long command) {
+            log.end(command);
+        }
+
+        @Override
+        public Optional<Path> findReport(String name) {
+            return Optional.of(Path.of(name)).filter(Files::exists);
         }
 
         @Override

@@ -26,6 +26,7 @@ import turtlelab.labctl.teach.incident.IncidentHost;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.LabReplacementGuard;
 import turtlelab.labctl.teach.lesson.LessonTarget;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** {@code labctl incident start}. */
 @Command(
@@ -105,6 +106,7 @@ final class IncidentStartCommand implements Callable<Integer> {
                 new LabReplacementGuard(existing.get()).requireExpendable();
             }
             planned.prepare(progress::note);
+            new ProgressStore(options.folder()).dropNotice(); // the offer of this incident
             if (existing.isPresent()) {
                 clear(existing.get(), host, progress);
             }

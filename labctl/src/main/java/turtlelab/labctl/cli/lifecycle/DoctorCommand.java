@@ -91,6 +91,7 @@ public final class DoctorCommand implements Callable<Integer> {
             OptionValues.atLeast(1, "--seats", wanted);
             findings.addAll(new AgendaCheck(AgendaPlan.load(agenda, session.folder(), programs), programs)
                     .examine(wanted, new ResourceCheck(lab).availableMemory()));
+            findings.add(AgendaCheck.examineCpus(wanted, Runtime.getRuntime().availableProcessors()));
         }
         long problems = findings.stream().filter(Diagnostic::isProblem).count();
         var out = session.streams().out();

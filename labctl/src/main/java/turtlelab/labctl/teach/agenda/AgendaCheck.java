@@ -21,6 +21,8 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
     private static final long KUBERNETES = 400 * MB;
     private static final long SERVER = 600 * MB;
 
+    private static final int SEATS_PER_CPU = 3;
+
     /** The findings, given the bytes of memory that are available. */
     public List<Diagnostic> examine(int seats, OptionalLong available) {
         var findings = new ArrayList<Diagnostic>();
@@ -55,6 +57,16 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
             findings.add(fit >= seats ? Diagnostic.ok(what) : Diagnostic.problem(what, fix));
         }
         return findings;
+    }
+
+    /** Too few CPUs make a class slow, but do not stop it. */
+    public static Diagnostic examineCpus(int seats, int cpus) {
+        var what = "CPUs: %d, which suit up to %d seats".formatted(cpus, cpus * SEATS_PER_CPU);
+        return seats <= cpus * SEATS_PER_CPU
+                ? Diagnostic.ok(what)
+                : Diagnostic.note(
+                        what + "; " + seats + " seats will be slow",
+                        "use a larger machine, or host some seats with `labctl room host` elsewhere");
     }
 
     /** Each lab has a fault daemon; an incident's shop and each service are a JVM too. */

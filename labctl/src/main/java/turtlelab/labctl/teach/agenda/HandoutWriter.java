@@ -1,9 +1,14 @@
 package turtlelab.labctl.teach.agenda;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.html.HtmlEscapers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import turtlelab.classroom.lesson.IncidentDefinition;
 import turtlelab.classroom.lesson.Lesson;
@@ -28,10 +33,21 @@ body { font: 11pt/1.4 system-ui, sans-serif; max-width: 48em; margin: 2em auto; 
 h2 { break-before: page; } h3 { break-after: avoid; } code { overflow-wrap: anywhere; }
 blockquote { margin: 1em 0; padding: 0 1em; border: 1px solid; break-inside: avoid; }
 td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pre-wrap; }
-</style>
+            figure { margin: 1em 0; break-inside: avoid; } figcaption { font-style: italic; }
+            figure table { display: inline-table; margin: 0 1em 0.5em 0; border-collapse: collapse; font-size: 9pt; }
+            figure :is(td, th) { padding: 0.3em; } figure td { width: 4.4em; border: 1px solid; }
+            circle { fill: none; stroke: black; } text { text-anchor: middle; }
+            .leader circle { stroke-width: 4; } .stopped circle { stroke-dasharray: 4; }
+            </style>
 %s
 </html>
 """;
+
+    private static final String INTRODUCTION = """
+            To join, open the link or type the command that the trainer shows. To call the trainer, press
+            **Raise hand** or type `labctl room help`. Mark each prediction before you run the commands below it.
+            Words in capitals, such as TURTLE1, stand for values of your own lab.
+            """;
 
     /** A placeholder without a value is written in capitals. */
     private static final LessonPlaceholders CAPITALS =
@@ -39,24 +55,40 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
 
     public String render() {
         var title = plan.agenda().title() + (hasAnswers ? " (trainer's copy)" : "");
-        var parts = new ArrayList<>(List.of(
-                "# " + title, schedule(), "Words in capitals, such as TURTLE1, stand for values of your own lab."));
+        var body = new StringBuilder(toHtml(List.of("# " + title, schedule(), INTRODUCTION)));
+        // The summaries answer the predictions, so they come last.
+        var summaries = new StringBuilder(toHtml(List.of("## Summaries")));
         for (var entry : plan.entries()) {
             for (var exercise : entry.exercises()) {
                 if (!exercise.isIncident()) {
-                    addLesson(exercise.parse(), parts);
+                    var lesson = exercise.parse();
+                    body.append(renderLesson(lesson));
+                    summaries.append(toHtml(List.of("### " + lesson.title(), lesson.why())));
+                    summaries.append(entry.isOwn() ? "" : HandoutFigures.drawSummary(lesson.name()));
                 } else if (hasAnswers) {
-                    addIncident(exercise.parseIncident(), parts);
+                    body.append(renderIncident(exercise.parseIncident()));
                 }
             }
         }
-        // Each part is rendered alone, so that an open fence in one text cannot swallow the rest.
-        var body = parts.stream().map(CAPITALS::expand).map(MarkdownHtml::of).collect(Collectors.joining("\n"));
+        body.append(summaries).append(toHtml(List.of(readCommandSheet())));
         return PAGE.formatted(HtmlEscapers.htmlEscaper().escape(title), body);
     }
 
+    /** Each part is rendered alone, so that an open fence in one text cannot swallow the rest. */
+    private static String toHtml(List<String> parts) {
+        return parts.stream().map(CAPITALS::expand).map(MarkdownHtml::of).collect(Collectors.joining("\n"));
+    }
+
+    private static String readCommandSheet() {
+        try (var sheet = Objects.requireNonNull(HandoutWriter.class.getResourceAsStream("command-sheet.md"))) {
+            return new String(sheet.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private String schedule() {
-        var table = new StringBuilder("| time | what | engine |\n| --- | --- | --- |\n");
+        var table = new StringBuilder("| time | what |\n| --- | --- |\n");
         for (var entry : plan.entries()) {
             var item = entry.item();
             var what = switch (item.kind()) {
@@ -65,17 +97,27 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
                 case "incident" -> hasAnswers ? "incident `" + item.name() + "`" : "an incident";
                 default -> "break";
             };
-            table.append("| %s | %s | %s |\n".formatted(entry.time(), what.replace("|", "\\|"), item.engine()));
+            var engine = item.engine().isEmpty() ? "" : ", on " + item.engine();
+            table.append("| %s | %s%s |\n".formatted(entry.time(), what.replace("|", "\\|"), engine));
         }
         return table.toString();
     }
 
-    private void addLesson(Lesson lesson, List<String> parts) {
-        parts.addAll(List.of("## " + lesson.title(), lesson.goal()));
+    private String renderLesson(Lesson lesson) {
+        var head = toHtml(List.of("## " + lesson.title(), lesson.goal()))
+                + HandoutFigures.drawCluster(lesson.lessonSetup())
+                + (lesson.uses("time")
+                        ? HandoutFigures.drawEmptyLogs(lesson.lessonSetup().size())
+                        : "");
+        var parts = new ArrayList<String>();
         for (int number = 1; number <= lesson.steps().size(); number++) {
             var step = lesson.step(number);
-            parts.addAll(List.of("### Step " + number, step.text()));
+            // As on the page, the first paragraph sets the scene, and the prediction precedes the task.
+            var text = List.of(step.text().strip().split("\\n\\s*\\n", 2));
+            boolean hasIntroduction = text.size() == 2 && !text.getFirst().contains("```");
+            parts.addAll(List.of("### Step " + number, hasIntroduction ? text.getFirst() : ""));
             step.predict().map(this::prediction).ifPresent(parts::add);
+            parts.add(hasIntroduction ? text.getLast() : step.text());
             step.question()
                     .ifPresent(it ->
                             parts.add("> **Question:** %s %s".formatted(it.ask(), String.join(" / ", it.choices()))));
@@ -84,9 +126,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
                 parts.addAll(List.of("**Solution:**", solution(step)));
             }
         }
-        if (hasAnswers) {
-            parts.add("**The point:** " + lesson.why());
-        }
+        return head + toHtml(parts);
     }
 
     private String prediction(LessonStep.Question question) {
@@ -101,9 +141,9 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
         return "> " + String.join("\n>\n> ", lines);
     }
 
-    private static void addIncident(IncidentDefinition definition, List<String> parts) {
+    private static String renderIncident(IncidentDefinition definition) {
         var incident = definition.incident();
-        parts.addAll(List.of(
+        return toHtml(List.of(
                 "## Incident " + incident.name(),
                 "The nodes are drawn at random for each participant.",
                 incident.pager(),

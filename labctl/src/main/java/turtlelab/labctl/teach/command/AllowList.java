@@ -1,11 +1,19 @@
 package turtlelab.labctl.teach.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.BaseEncoding;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.common.base.Json;
 import turtlelab.labctl.fault.FaultStore;
 
 /** The one allow list of lessons and the command box. It checks a command as the program's own parser reads it. */
@@ -37,18 +45,86 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
             checkVerb(typed, command);
         }
         checkFlags(command, rule);
+        checkOperands(command, rule);
+        checkInput(command, input);
+        return new Allowed(args, command);
+    }
+
+    private void checkOperands(ParsedCommand command, CommandRule rule) {
         for (int i = 0; i < command.operands().size(); i++) {
             var operand = command.operands().get(i);
             var what = "the argument '%s' of `%s`".formatted(operand, typedName(command.name()));
             rule.ofOperand(i, profile).check(what, operand, scope, profile);
         }
-        checkInput(command, input);
-        return new Allowed(args, command);
     }
 
-    /** Checks the address of an HTTP request. */
-    public void checkUrl(String url) {
-        ValueRule.ADDRESS.check("curl", url, scope, profile);
+    /** Checks the arguments of one of the box's own tools. The files of the result are in the scratch folder. */
+    public ParsedCommand checkTool(BoxTool tool, List<String> arguments) {
+        var typed = tool.parse(arguments);
+        var rule = ruleOf(typed);
+        var operands = new ArrayList<String>();
+        for (var operand : typed.operands()) {
+            operands.add(resolve(rule.ofOperand(operands.size(), profile), operand));
+        }
+        var command = new ParsedCommand(typed.name(), typed.flags(), operands);
+        checkFlags(command, rule);
+        checkOperands(command, rule);
+        return command;
+    }
+
+    /** Checks etcdctl's variables by the rules of its flags, and returns them with their files resolved. */
+    public Map<String, String> checkVariables(Map<String, String> variables) {
+        var rules = Objects.requireNonNull(CommandRule.ALL.get("variables"));
+        var checked = new HashMap<String, String>();
+        variables.forEach((name, typed) -> {
+            var rule = rules.ofFlag(name, profile);
+            if (rule == ValueRule.NO) {
+                throw new RefusedLineException("%s cannot be set here. These can: %s"
+                        .formatted(name, String.join(" ", rules.flags().keySet())));
+            }
+            var value = resolve(rule, typed);
+            rule.check(name, value, scope, profile);
+            checked.put(name, value);
+        });
+        return checked;
+    }
+
+    /** Checks the file of {@code >}. It is neither inside a restored data directory, nor taken for a report. */
+    public Path checkOutputFile(String name) {
+        if (!name.matches("(\\./)?\\w[\\w.-]{0,99}") || name.matches("(?i).*\\.html\\.*")) {
+            throw new RefusedLineException("output goes to a plain name here, such as keys.txt, and to no .html file");
+        }
+        return Path.of(resolve(name));
+    }
+
+    /** Checks a POST to the JSON gateway, and returns the body to send: only what was parsed, and so checked. */
+    public String checkPost(String url, String body) {
+        var paths =
+                Objects.requireNonNull(CommandRule.ALL.get("gateway")).flags().keySet();
+        if (!paths.contains(url.replaceFirst("^(https?://)?[^/]*", ""))) {
+            throw new RefusedLineException("curl can POST only to " + String.join(" ", paths));
+        }
+        var json = Json.read(body.isBlank() ? "{}" : body);
+        if (!json.isObject()) {
+            throw new RefusedLineException("the data of curl must be a JSON object here");
+        }
+        checkKeys(json);
+        return json.toString();
+    }
+
+    /** etcd ignores the case of a field's name. */
+    private void checkKeys(JsonNode json) {
+        for (var field : json.properties()) {
+            if (field.getKey().equalsIgnoreCase("key")) {
+                var encoded = field.getValue().isTextual() ? field.getValue().asText() : "?";
+                if (!BaseEncoding.base64().canDecode(encoded)) {
+                    throw new RefusedLineException("the gateway takes a key in base64: foo is \"Zm9v\"");
+                }
+                ValueRule.KEY.check(
+                        "the key", new String(BaseEncoding.base64().decode(encoded), UTF_8), scope, profile);
+            }
+        }
+        json.forEach(this::checkKeys);
     }
 
     /** labctl handles these words before it parses, so its parser would check another line than the one that runs. */
@@ -85,8 +161,11 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
         command.flags().forEach((flag, values) -> {
             var valueRule = rule.ofFlag(flag, profile);
             if (valueRule == ValueRule.NO) {
-                throw new RefusedLineException("--%s is not allowed here. `%s` may have: %s"
-                        .formatted(flag, name, String.join(" ", rule.allowedFlags(profile))));
+                throw new RefusedLineException("%s is not allowed here. `%s` may have: %s"
+                        .formatted(
+                                (flag.length() == 1 ? "-" : "--") + flag,
+                                name,
+                                String.join(" ", rule.allowedFlags(profile))));
             }
             values.forEach(it -> valueRule.check("--" + flag, it, scope, profile));
         });
@@ -128,7 +207,7 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
 
     /** The command as it is typed: both APIs are etcdctl. */
     static String typedName(String name) {
-        return name.replaceFirst("^v[23]", "etcdctl");
+        return name.replaceFirst("^v[23]", "etcdctl").replaceFirst("^box ", "");
     }
 
     private List<String> resolveFiles(List<String> typed, ParsedCommand command) {
@@ -136,11 +215,12 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
         var args = new ArrayList<>(typed);
         for (int i = 0; i < args.size(); i++) {
             var parts = args.get(i).split("=", 2);
-            if (parts[0].startsWith("--") && rule.ofFlag(parts[0].substring(2), profile) == ValueRule.FILE) {
+            if (parts[0].startsWith("--")) {
+                var valueRule = rule.ofFlag(parts[0].substring(2), profile);
                 if (parts.length == 2) {
-                    args.set(i, parts[0] + "=" + resolve(parts[1]));
+                    args.set(i, parts[0] + "=" + resolve(valueRule, parts[1]));
                 } else if (i + 1 < args.size()) {
-                    args.set(i + 1, resolve(args.get(i + 1)));
+                    args.set(i + 1, resolve(valueRule, args.get(i + 1)));
                 }
             }
         }
@@ -154,7 +234,17 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
         return args;
     }
 
+    /** A seat names its files without their folder, and its certificates as {@code certs/NAME}. */
+    private String resolve(ValueRule rule, String value) {
+        if (rule == ValueRule.CERTIFICATE && value.startsWith("certs/")) {
+            return scope.certs() + value.substring("certs".length());
+        }
+        return rule == ValueRule.FILE ? resolve(value) : value;
+    }
+
     private String resolve(String file) {
-        return file.startsWith("/") ? file : scope.scratch() + "/" + file.replaceFirst("^\\./", "");
+        return file.startsWith("/") || file.startsWith(scope.scratch())
+                ? file
+                : scope.scratch() + "/" + file.replaceFirst("^\\./", "");
     }
 }

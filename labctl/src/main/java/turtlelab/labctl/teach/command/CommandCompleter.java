@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * @param values what an operand may be, such as the names and URLs of the nodes
  */
 public record CommandCompleter(CommandProfile profile, List<String> values) {
-    private static final List<String> PROGRAMS = List.of("etcdctl", "etcdutl", "labctl");
+    private static final List<String> PROGRAMS = List.of("curl", "etcdctl", "etcdutl", "export", "help", "labctl");
 
     /** The words that begin like the line's last, which is empty after a space. */
     public List<String> complete(String line) {
@@ -41,7 +41,7 @@ public record CommandCompleter(CommandProfile profile, List<String> values) {
         if (before.equals(List.of("labctl"))) {
             candidates.add("ctl");
         }
-        if (!begun.isEmpty() && before.size() > 1) {
+        if (!begun.isEmpty() && (before.size() > 1 || before.contains("curl"))) {
             candidates.addAll(values);
         }
         return candidates.stream().filter(it -> it.startsWith(begun)).toList();

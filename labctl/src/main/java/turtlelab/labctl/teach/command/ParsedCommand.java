@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.etcdctl.EtcdctlMain;
@@ -87,5 +88,10 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
     /** Whether it prints the help of a client, whatever its other words are. */
     public boolean isClientHelp() {
         return name.equals("v3 help");
+    }
+
+    /** The last value of a flag. */
+    public Optional<String> flag(String flag) {
+        return flags.getOrDefault(flag, List.of()).reversed().stream().findFirst();
     }
 }

@@ -1,20 +1,22 @@
 package turtlelab.labctl.teach.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.journal.ConsoleLog;
+import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.DebugLog;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.command.CommandCompleter;
@@ -25,7 +27,7 @@ import turtlelab.labctl.teach.lesson.BuiltInLessons;
 /** The command box of one lab. Commands outlive the page that typed them, within limits. */
 public final class CommandBox implements CommandConsole, AutoCloseable {
     private static final int MAX_RUNNING = 4;
-    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+
     private static final Duration MAX_DURATION = Duration.ofHours(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
@@ -33,6 +35,8 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
     private final TypedCommandRunner runner;
     private final ConsoleLog log;
     private final Deque<Thread> running = new ArrayDeque<>();
+    private final Map<Long, Thread> byCommand = new ConcurrentHashMap<>();
+    private final Map<String, String> exported = new ConcurrentSkipListMap<>();
 
     public CommandBox(LabWorkspace workspace, CommandGate gate, ConsoleLog log) {
         this.workspace = workspace;
@@ -46,32 +50,56 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
     }
 
     @Override
-    public void run(String line) {
-        if (!line.isBlank()) {
-            runInOrder(List.of(line.strip()));
+    public void run(String text) {
+        try {
+            start(TypedCommandParser.parse(text));
+        } catch (RefusedLineException e) {
+            refuse(text.strip().lines().findFirst().orElse(""), String.valueOf(e.getMessage()));
         }
     }
 
     /** Runs each line once the one before it has succeeded. */
-    public synchronized void runInOrder(List<String> lines) {
-        if (running.size() >= MAX_RUNNING) {
-            log.add("failure", "Refused: %d commands are running. Cancel one of them.".formatted(MAX_RUNNING));
+    public void runInOrder(List<String> lines) {
+        run(String.join("\n", lines));
+    }
+
+    private void refuse(String typed, String why) {
+        long command = log.begin(typed);
+        log.add(command, "failure", "Refused: " + why);
+        log.end(command);
+    }
+
+    private synchronized void start(List<TypedCommand> commands) {
+        if (commands.isEmpty()) {
             return;
         }
-        var thread = Thread.ofPlatform().daemon().name("command-box").unstarted(() -> work(lines));
+        if (running.size() >= MAX_RUNNING) {
+            refuse(commands.getFirst().text(), "%d commands are running. Cancel one of them.".formatted(MAX_RUNNING));
+            return;
+        }
+        var thread = Thread.ofPlatform().daemon().name("command-box").unstarted(() -> work(commands));
         running.add(thread);
         log.setRunning(running.size());
         thread.start();
     }
 
-    private void work(List<String> lines) {
+    private void work(List<TypedCommand> commands) {
         var self = Thread.currentThread();
         var deadline = new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, MAX_DURATION.toMillis(), TimeUnit.MILLISECONDS);
         var _ = deadline.thenRun(self::interrupt);
         try {
-            for (var line : lines) {
-                if (!execute(line)) {
+            for (var command : commands) {
+                if (command.ending() == TypedCommand.Ending.BACKGROUND && commands.size() > 1) {
+                    start(List.of(command));
+                    continue;
+                }
+                int exit = execute(command);
+                if (exit == ExitCodes.INTERRUPTED
+                        || (exit != ExitCodes.OK && command.ending() != TypedCommand.Ending.ALWAYS)) {
+                    if (!command.equals(commands.getLast())) {
+                        log.add("failure", "The commands after it were not run.");
+                    }
                     break;
                 }
             }
@@ -84,22 +112,50 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
         }
     }
 
-    private boolean execute(String line) {
-        log.add("command", line);
+    private int execute(TypedCommand typed) {
+        long command = log.begin(typed.text());
+        byCommand.put(command, Thread.currentThread());
         int exit;
-        try (var out = new PrintStream(new LineSink(Thread.currentThread()), true, UTF_8)) {
-            exit = runner.run(line, out);
+        try {
+            exit = TypedCommandRunner.guard(it -> log.add(command, "failure", it), () -> runPipeline(typed, command));
         } catch (InterruptedException _) {
             exit = ExitCodes.INTERRUPTED;
         } catch (RuntimeException e) {
             DebugLog.recordFailure("a command of the command box failed", e);
-            log.add("failure", "labctl has failed. The log of the server has the cause.");
+            log.add(command, "failure", "labctl has failed. The log of the server has the cause.");
             exit = ExitCodes.UNAVAILABLE;
         }
         if (exit != ExitCodes.OK) {
-            log.add("failure", exit == ExitCodes.INTERRUPTED ? "Cancelled: " + line : "Exit code " + exit);
+            log.add(command, "failure", exit == ExitCodes.INTERRUPTED ? "Cancelled" : "Exit code " + exit);
         }
-        return exit == ExitCodes.OK;
+        byCommand.remove(command);
+        log.end(command);
+        return Thread.interrupted() ? ExitCodes.INTERRUPTED : exit;
+    }
+
+    private int runPipeline(TypedCommand typed, long command) throws InterruptedException {
+        var pipeline = new PipelineRunner(runner, exported, typed);
+        var block = new OutputBlock(log, command, pipeline.scope());
+        var time = workspace.session().context().time();
+        long began = time.nanos();
+        int exit = TypedCommandRunner.guard(block::addFailure, () -> pipeline.run(block));
+        if (typed.isTimed()) {
+            log.add(command, "output", "real " + time.since(began).toMillis() + " ms");
+        }
+        return exit;
+    }
+
+    @Override
+    public void cancel(long command) {
+        Optional.ofNullable(byCommand.get(command)).ifPresent(Thread::interrupt);
+    }
+
+    @Override
+    public Optional<Path> findReport(String name) {
+        if (!name.matches("\\w[\\w.-]*\\.html")) {
+            return Optional.empty();
+        }
+        return Optional.of(Path.of(runner.tools().scope().scratch(), name)).filter(Files::isRegularFile);
     }
 
     @Override
@@ -145,43 +201,6 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Passes whole lines to the transcript, and cancels a command that prints too much. */
-    private final class LineSink extends OutputStream {
-        private final Thread command;
-        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-        private long written;
-
-        LineSink(Thread command) {
-            this.command = command;
-        }
-
-        @Override
-        public synchronized void write(int next) {
-            if (++written > MAX_OUTPUT_BYTES) {
-                if (written == MAX_OUTPUT_BYTES + 1) {
-                    log.add("failure", "The command has printed 1 MB, and is cancelled.");
-                    command.interrupt();
-                }
-            } else if (next == '\n') {
-                emit();
-            } else {
-                line.write(next);
-            }
-        }
-
-        private void emit() {
-            log.add("output", line.toString(UTF_8));
-            line.reset();
-        }
-
-        @Override
-        public synchronized void close() {
-            if (line.size() > 0) {
-                emit();
-            }
         }
     }
 }

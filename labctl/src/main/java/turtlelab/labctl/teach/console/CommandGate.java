@@ -1,5 +1,7 @@
 package turtlelab.labctl.teach.console;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import turtlelab.labctl.teach.command.ParsedCommand;
 
@@ -14,4 +16,12 @@ public interface CommandGate {
      * @param startsNodes whether it keeps the machine busy for a while
      */
     int pass(ParsedCommand parsed, boolean startsNodes, IntSupplier command) throws InterruptedException;
+
+    /** Throws a refusal if no further file may be written. */
+    default void requireSpace() {}
+
+    /** The arguments of labctl that start what the class does after this lesson; empty outside an agenda. */
+    default Optional<List<String>> findNextOnAgenda(String lesson) {
+        return Optional.empty();
+    }
 }

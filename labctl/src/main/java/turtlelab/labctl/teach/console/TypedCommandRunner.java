@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
-import turtlelab.classroom.lesson.format.LessonLineParser;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.ShutdownHook;
@@ -38,72 +37,55 @@ import turtlelab.labctl.teach.lesson.ExerciseTools;
 import turtlelab.labctl.teach.lesson.WorkspaceLessonHost;
 import turtlelab.labctl.tools.ToolInstaller;
 
-/** A runner of one line of the command box. It runs in this process, and no shell reads it. */
+/** A runner of labctl or a client for the command box. It runs in this process, and no shell reads it. */
 public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
-    private static final Pattern API = Pattern.compile("ETCDCTL_API=([23]) +(.*)");
-    private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers");
 
-    /** Runs a typed line, and returns its exit code. A refusal is printed. */
-    int run(String line, PrintStream out) throws InterruptedException {
-        var api = API.matcher(line);
-        var variables = api.matches() ? Map.of("ETCDCTL_API", api.group(1)) : Map.<String, String>of();
-        return guard(out, () -> switch (LessonLineParser.ofTyped(api.matches() ? api.group(2) : line)) {
-            case LessonLine.HttpGet(var url, var filter) -> {
-                var tools = tools();
-                new AllowList(CommandProfile.SEAT, tools.scope()).checkUrl(url);
-                tools.get(url.contains("://") ? url : "http://" + url)
-                        .lines()
-                        .filter(it -> it.contains(filter))
-                        .forEach(out::println);
-                yield ExitCodes.OK;
-            }
-            case LessonLine.Timed(var run) -> {
-                var time = workspace.session().context().time();
-                long began = time.nanos();
-                int exit = execute(run, variables, out);
-                out.println("real " + time.since(began).toMillis() + " ms");
-                yield exit;
-            }
-            case LessonLine.Run run -> execute(run, variables, out);
-            default -> throw new IllegalStateException("a typed line is a command");
-        });
-    }
+    private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers");
 
     /** Runs the labctl command of a page's button under the same policy. */
     public int runAction(List<String> args, PrintStream out) throws InterruptedException {
-        return guard(out, () -> execute(new LessonLine.Run(args, false, ""), Map.of(), out));
+        return guard(out::println, () -> execute(new LessonLine.Run(args, false, ""), Map.of(), out, out));
     }
 
-    private interface Work {
+    interface Work {
         int run() throws IOException, InterruptedException;
     }
 
-    private static int guard(PrintStream out, Work work) throws InterruptedException {
+    /** Runs the work, and turns its refusal or failure into a message and an exit code. */
+    static int guard(Consumer<String> errors, Work work) throws InterruptedException {
         try {
             return work.run();
         } catch (RefusedLineException | InvalidLessonException e) {
-            out.println("Refused: " + e.getMessage());
+            errors.accept("Refused: " + e.getMessage());
             return ExitCodes.USAGE;
         } catch (LabException | UncheckedIOException e) {
-            ErrorPrinter.lines(e).forEach(out::println);
+            ErrorPrinter.lines(e).forEach(errors);
             return ExitCodes.of(e);
         } catch (IOException e) {
-            out.println(IoErrors.describe(e));
+            errors.accept(IoErrors.describe(e));
             return ExitCodes.UNAVAILABLE;
         }
     }
 
-    private ExerciseTools tools() {
+    ExerciseTools tools() {
         return new ExerciseTools(new WorkspaceLessonHost(workspace));
     }
 
-    private int execute(LessonLine.Run run, Map<String, String> variables, PrintStream out)
+    int execute(LessonLine.Run run, Map<String, String> variables, PrintStream out, PrintStream err)
             throws IOException, InterruptedException {
         var tools = tools();
 
         var scope = tools.scope();
         var allowed = new AllowList(CommandProfile.SEAT, scope).check(run.args(), run.input(), variables);
         var command = allowed.command();
+        if (command.name().equals("labctl lesson next") && !command.flags().containsKey("help")) {
+            var planned = tools.findLessonAtEnd().flatMap(gate::findNextOnAgenda);
+            if (planned.isPresent()) {
+                var start = new ArrayList<>(planned.get());
+                start.addAll(run.args().subList(2, run.args().size()));
+                return execute(new LessonLine.Run(start, false, ""), variables, out, err);
+            }
+        }
         var args = allowed.args();
         var lab = workspace.find();
         checkLab(command, lab);
@@ -118,18 +100,23 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
         }
         boolean needsEndpoints = run.command().equals("etcdctl")
                 && Collections.disjoint(command.flags().keySet(), ENDPOINT_FLAGS);
-        var session = session(run.input(), variables, out, needsEndpoints ? lab : Optional.empty());
+        var streams = new StdStreams(new ByteArrayInputStream(run.input().getBytes(UTF_8)), out, err, () -> false);
+        var session = session(streams, variables, needsEndpoints ? lab : Optional.empty());
         boolean startsNodes = command.has(CommandTrait.STARTS_NODES)
                 || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
         return gate.pass(command, startsNodes, () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));
     }
 
     private int call(AllowList.Allowed allowed, CliSession session) {
-        checkLab(allowed.command(), workspace.find()); // it may have changed in the queue
+        checkLab(allowed.command()); // it may have changed in the queue
         var args = allowed.args();
         return args.getFirst().equals("etcdctl")
                 ? workspace.interpreter().callEtcdctl(session, args.subList(1, args.size()))
                 : workspace.interpreter().call(session, args);
+    }
+
+    void checkLab(ParsedCommand command) {
+        checkLab(command, workspace.find());
     }
 
     /** Without a lab, a client would fall back to an address of this machine. */
@@ -163,16 +150,15 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
     }
 
     /** The variables of the user who runs the server may name another cluster. */
-    private CliSession session(
-            String input, Map<String, String> variables, PrintStream out, Optional<LiveLab> endpointsOf) {
+    private CliSession session(StdStreams streams, Map<String, String> variables, Optional<LiveLab> endpointsOf) {
         var environment = new HashMap<>(workspace.session().environment());
         environment.keySet().removeIf(it -> it.matches("ETCD(CTL)?_.*") && !it.endsWith("_TIMEOUT"));
         environment.putAll(variables);
         environment.put(ToolInstaller.CONSENT, "no");
-        endpointsOf.ifPresent(it -> environment.put("ETCDCTL_ENDPOINTS", it.endpoints()));
+        endpointsOf.ifPresent(it -> environment.putIfAbsent("ETCDCTL_ENDPOINTS", it.endpoints()));
         return workspace
                 .session()
-                .with(new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out), Terminal.none())
+                .with(streams, Terminal.none())
                 .with(environment)
                 .in(workspace.folder().path().resolveSibling(""));
     }

@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.classroom.page.ViewBackend;
 import turtlelab.classroom.room.learner.SeatClient;
@@ -49,9 +50,23 @@ final class HostedSeat {
         this.secrets = secrets;
         this.room = room;
         time = workspace.session().context().time();
-        gate = new SeatGate(workspace.session().folder(), queue, log, help -> raiseHand(room, help, workspace));
+        gate = new SeatGate(
+                workspace.session().folder(),
+                queue,
+                log,
+                help -> raiseHand(room, help, workspace),
+                () -> fetchOverview(room));
         box = new CommandBox(workspace, gate, log);
         lastSeen = time.nanos();
+    }
+
+    /** A seat works without its room, and with that of an earlier release. */
+    private static SeatOverview fetchOverview(SeatClient room) {
+        try {
+            return room.fetchOverview();
+        } catch (IOException | WebException _) {
+            return SeatOverview.NONE;
+        }
     }
 
     private static void raiseHand(SeatClient room, SeatMessage.Help help, LabWorkspace workspace) {
@@ -92,7 +107,7 @@ final class HostedSeat {
                     new ViewSession(workspace, Optional.empty(), Optional.of(new TypedCommandRunner(workspace, gate)));
             session.begin();
             view = Optional.of(session);
-            backend = Optional.of(session.toBackend(box));
+            backend = Optional.of(session.toBackend(box).inSeat(gate.overview()));
             isReleased = false;
             var commands = new SeatLab(workspace).takeResumeCommands();
             if (!commands.isEmpty()) {

@@ -3,9 +3,13 @@ package turtlelab.labctl.teach.host;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.classroom.room.message.SeatMessage;
@@ -15,7 +19,9 @@ import turtlelab.labctl.teach.command.ParsedCommand;
 import turtlelab.labctl.teach.console.CommandGate;
 
 /** The limits of a hosted seat that lie beyond its command line: disk space, and its turn. */
-record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMessage.Help> hand) implements CommandGate {
+record SeatGate(
+        Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMessage.Help> hand, Supplier<SeatOverview> overview)
+        implements CommandGate {
     static final long MAX_BYTES = 2L << 30;
 
     private static final long MIN_FREE_BYTES = 256L << 20;
@@ -38,7 +44,13 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
         log.setStatus(place == 0 ? "" : "Waiting to start: you are number %d in the queue.".formatted(place));
     }
 
-    private void requireSpace() {
+    @Override
+    public Optional<List<String>> findNextOnAgenda(String lesson) {
+        return overview.get().findAfter(lesson).map(it -> List.of(it.command().split(" ", -1)));
+    }
+
+    @Override
+    public void requireSpace() {
         if (folder.toFile().getUsableSpace() < MIN_FREE_BYTES) {
             throw new RefusedLineException(
                     "the server's disk is full: tell the trainer. `labctl down` frees your share");

@@ -10,6 +10,7 @@ import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentReport;
 import turtlelab.classroom.incident.IncidentScore;
+import turtlelab.classroom.incident.WrappedText;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
@@ -18,9 +19,6 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
 /** An event source that publishes a lab's incident every second. It contacts no node. */
 public final class IncidentSource implements LabEventSource {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
-    /** The page wraps the lines itself. */
-    private static final int DEBRIEF_WIDTH = 10_000;
 
     private final IncidentStore store;
 
@@ -67,6 +65,6 @@ public final class IncidentSource implements LabEventSource {
                         .map(it -> -it.points() + ": " + it.reason())
                         .toList(),
                 attempt.hints(),
-                isOpen ? List.of() : report.debrief(DEBRIEF_WIDTH));
+                isOpen ? List.of() : report.debrief(WrappedText.UNWRAPPED));
     }
 }

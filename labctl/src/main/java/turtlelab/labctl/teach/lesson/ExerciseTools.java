@@ -3,7 +3,11 @@ package turtlelab.labctl.teach.lesson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.format.LessonScope;
+import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.EngineChoice;
 
@@ -56,9 +60,19 @@ public final class ExerciseTools {
         Files.createDirectories(store.scratch());
     }
 
-    /** The body of a GET of one of the lab's addresses. */
-    public String get(String url) throws IOException {
-        return runner.get(url);
+    /** Sends a request to one of the lab's addresses, and returns the body of the response. */
+    public String send(SimpleHttp.Request request) throws IOException {
+        scope().checkAddresses(request.url());
+        var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+        return lab.clientConfig().http().send(request).body();
+    }
+
+    /** The lesson that {@code lesson next} would leave; empty if it would stay in it. */
+    public Optional<String> findLessonAtEnd() {
+        return new ProgressStore(host.folder())
+                .progress()
+                .filter(it -> it.step() == it.steps() && (it.met() || it.here().told()))
+                .map(LessonProgress::lesson);
     }
 
     /** Whether {@code lesson next} would create a lab. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
@@ -21,6 +22,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.teach.command.ShortPaths;
 
 /** An event source that publishes the learner's progress every second. */
 public final class LessonSource implements LabEventSource {
@@ -28,8 +30,17 @@ public final class LessonSource implements LabEventSource {
 
     private final ProgressStore store;
     private final LessonChecker checker;
+    private final UnaryOperator<String> paths;
 
     public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab) {
+        this(folder, lab, false);
+    }
+
+    /** A source whose texts name files as the command box does, if the participant has no terminal. */
+    public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab, boolean isHosted) {
+        var scratch = new ProgressStore(folder).scratch().toString();
+        paths = it ->
+                isHosted ? ShortPaths.apply(it, scratch, folder.certificates().toString()) : it;
         store = new ProgressStore(folder);
         checker = new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(System.getenv()));
     }
@@ -58,9 +69,10 @@ public final class LessonSource implements LabEventSource {
         Optional<String> why =
                 progress.isFinished() ? Optional.of(session.placeholders().expand(lesson.why())) : Optional.empty();
         // Until then, the text's commands have placeholders for their addresses.
-        var text = progress.hasBegun() ? session.text() : "Setting up this step …";
+        var text = progress.hasBegun() ? paths.apply(session.text()) : "Setting up this step …";
+        var hints = session.hints().stream().map(paths).toList();
         var texts = new ArrayList<>(List.of(lesson.goal(), text));
-        texts.addAll(session.hints());
+        texts.addAll(hints);
         var controls = controls(session);
         texts.addAll(controls.choices());
         Stream.of(unmet, why, notice, controls.question())
@@ -80,7 +92,7 @@ public final class LessonSource implements LabEventSource {
                 text,
                 session.prediction(),
                 unmet,
-                session.hints(),
+                hints,
                 why,
                 notice,
                 html(texts.stream()),
@@ -96,10 +108,11 @@ public final class LessonSource implements LabEventSource {
                 checker.forecastDeadEnds(session),
                 wasChecked,
                 session.isDeadEnd(),
-                session.result());
+                session.result(),
+                !progress.hasBegun());
         return new LabEvent.StepControls(
                 session.progress().began(),
-                progress.hasBegun() ? session.commands() : List.of(),
+                progress.hasBegun() ? session.commands().stream().map(paths).toList() : List.of(),
                 question.map(LiveQuestion::ask),
                 question.map(LiveQuestion::choices).orElse(List.of()),
                 session.lesson().uses("incident"),

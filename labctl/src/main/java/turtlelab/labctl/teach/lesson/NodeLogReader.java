@@ -68,7 +68,13 @@ record NodeLogReader(Path cursors) {
                 stats.path("request content").asText());
     }
 
-    NewLines read(LiveLab lab) throws InterruptedException, IOException {
+    /** What is done with the new lines. */
+    interface LinesHandler<T> {
+        T handle(NewLines lines) throws InterruptedException;
+    }
+
+    /** The cursors advance only once the lines are handled, so that a slow or killed reader loses none. */
+    <T> T read(LiveLab lab, LinesHandler<T> handler) throws InterruptedException, IOException {
         var nodes = lab.spec().nodes();
         var tails = InParallel.map(nodes, it -> lab.lastLogLines(it, MAX_LINES));
         var before = Json.read(Files.exists(cursors) ? Files.readString(cursors) : "{}");
@@ -84,7 +90,8 @@ record NodeLogReader(Path cursors) {
                             ? before.path(name).asInt()
                             : LogCursor.after(tail).hash());
         }
+        var result = handler.handle(new NewLines(lines));
         AtomicFile.writePrivately(cursors, Json.write(after));
-        return new NewLines(lines);
+        return result;
     }
 }

@@ -23,10 +23,6 @@ import turtlelab.labctl.lab.LiveLab;
 record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab, Lesson lesson) {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
-    private interface LogConsumer {
-        ObservedLab accept(NodeLogReader.NewLines lines) throws InterruptedException;
-    }
-
     /**
      * Records the pending events, and returns the state.
      *
@@ -62,17 +58,17 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
         return lines.facts(lesson.values(CheckKeyword.LOGGED));
     }
 
-    private ObservedLab withNewLines(LogConsumer consumer) throws InterruptedException {
+    private ObservedLab withNewLines(NodeLogReader.LinesHandler<ObservedLab> handler) throws InterruptedException {
         boolean needsLogs = lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED);
         var live = lab.get();
         if (!needsLogs || live.isEmpty()) {
-            return consumer.accept(NodeLogReader.NewLines.NONE);
+            return handler.handle(NodeLogReader.NewLines.NONE);
         }
         var cursors = store.logCursors();
         var file = cursors.resolveSibling("observing");
         // The holder may be suspended. Without the lock, a request is at worst recorded twice.
         try (var _ = LockFile.tryAcquire(file, LOCK_TIMEOUT, Clock.SYSTEM).orElse(null)) {
-            return consumer.accept(new NodeLogReader(cursors).read(live.get()));
+            return new NodeLogReader(cursors).read(live.get(), handler);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -67,6 +67,8 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case INCIDENT_START -> line("incident start", params.getFirst());
             case INCIDENT_START_ETCD -> line("incident start --engine etcd", params.getFirst());
 
+            case RAISE_HAND -> line("room help");
+            case LOWER_HAND -> line("room help --lower");
             case INCIDENT_GIVE_UP -> line("incident finish --give-up");
         };
     }

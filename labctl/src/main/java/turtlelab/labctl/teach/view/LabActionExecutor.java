@@ -23,9 +23,10 @@ public final class LabActionExecutor implements ActionExecutor {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * These skip the lock: a client may wait for a clock step, and a command for a held message.
+     * These skip the lock: a client may wait for a clock step, and a command for a held message. A call for
+     * help waits for nothing.
      */
-    private static final Set<String> UNQUEUED = Set.of("ctl", "time");
+    private static final Set<String> UNQUEUED = Set.of("ctl", "time", "room");
 
     private final EventJournal journal;
     private final Function<String, String> endpoints;

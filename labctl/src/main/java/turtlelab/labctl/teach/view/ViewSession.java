@@ -79,7 +79,7 @@ public final class ViewSession implements AutoCloseable {
     public void begin() {
         var folder = workspace.folder();
         var sources = List.of(
-                new LessonSource(folder, this::currentLab),
+                new LessonSource(folder, this::currentLab, confined.isPresent()),
                 new CourseSource(folder, workspace.session().context().programLocator()),
                 new IncidentSource(folder));
         observer = Optional.of(new LabMonitor(this::currentLab, journal, time, sources));

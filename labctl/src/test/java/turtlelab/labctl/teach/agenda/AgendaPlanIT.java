@@ -104,4 +104,32 @@ class AgendaPlanIT {
                 .contains("molasses")
                 .doesNotContain("time-travel");
     }
+
+    @Test
+    void theHandoutAsksBeforeTheTaskAndEndsWithSummariesAndCommands() throws IOException {
+        assertThat(new HandoutWriter(load("[{lesson: earlier-term}]"), false).render())
+                .containsSubsequence(
+                        "<svg",
+                        "Step 3",
+                        "crashes now",
+                        "Predict:",
+                        "labctl kill turtle1",
+                        "Step 4",
+                        "Summaries",
+                        "Figure 8",
+                        "Command sheet");
+    }
+
+    @Test
+    void theNextLessonIsTheFinalTaskOfItsTrack() {
+        var lessons = BuiltInLessons.of(PROGRAMS);
+        assertThat(lessons.after("quorum").map(RawLesson::name)).contains("basics-final");
+        assertThat(lessons.after("basics-final").map(RawLesson::name)).contains("one-to-two");
+    }
+
+    @Test
+    void theCheckWarnsOfTooFewCpus() {
+        assertThat(AgendaCheck.examineCpus(6, 2).level()).isEqualTo(Diagnostic.Level.OK);
+        assertThat(AgendaCheck.examineCpus(20, 2).what()).endsWith("20 seats will be slow");
+    }
 }

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.classroom.lesson.format.LessonLineParser;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.teach.console.TypedCommand;
+import turtlelab.labctl.teach.console.TypedCommandParser;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** Tests of the command box's allow list, against the programs' own parsers. */
@@ -29,8 +29,8 @@ class AllowListTest {
     private static final AllowList POLICY = new AllowList(CommandProfile.SEAT, SCOPE);
 
     private static List<String> check(String line) {
-        var run = (LessonLine.Run) LessonLineParser.ofTyped(line);
-        return POLICY.check(run.args(), run.input(), Map.of()).args();
+        var words = TypedCommandParser.parse(line).getLast().stages().getLast();
+        return POLICY.check(TypedCommand.toArgs(words), "", Map.of()).args();
     }
 
     private static Map<String, List<String>> listCommands() {
@@ -62,7 +62,7 @@ class AllowListTest {
         var flags = all.values().stream().flatMap(List::stream).collect(Collectors.toSet());
 
         CommandRule.ALL.forEach((name, rule) -> {
-            if (!name.startsWith("kubectl")) {
+            if (!name.matches("(kubectl|box) .*|variables|gateway")) {
                 assertThat(all).containsKey(name);
                 assertThat(rule.flags().keySet()).isSubsetOf(flags);
             }
@@ -110,9 +110,9 @@ class AllowListTest {
                     etcdctl member update 1f --peer-urls=http://127.1.8.2:2380 => not an address
                     etcdctl set /a x=http://127.1.8.2:2380 => not an address
                     etcdctl make-mirror 127.1.8.2:2379 => could reach beyond your lab
-                    etcdctl get a; id => no shell reads this line
+                    etcdctl get a; id => 'id' is not a command of this box
                     etcdctl put a $(id) => no shell reads this line
-                    bash -c id => a line is a command of labctl
+                    bash -c id => 'bash' is not a command of this box
                     """)
     void refuses(String line, String reason) {
         assertThatThrownBy(() -> check(line))
@@ -138,9 +138,7 @@ class AllowListTest {
                 .toList();
         for (var line : lines) {
             try {
-                var typed = LessonLineParser.ofTyped(line);
-                var run = typed instanceof LessonLine.Timed(var it) ? it : (LessonLine.Run) typed;
-                var _ = POLICY.check(run.args(), run.input(), Map.of());
+                var _ = check(line);
             } catch (RefusedLineException e) {
                 refused.add(line + ": " + e.getMessage());
             }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,9 +115,25 @@ public record LessonCatalog(List<RawLesson> sources) {
                 .findFirst();
     }
 
-    /** Returns the lesson that follows the named one. */
+    /** Returns the lesson that follows the named one: the rest of its track, and then the next track. */
     public Optional<RawLesson> after(String name) {
-        return sources.stream().dropWhile(it -> !it.name().equals(name)).skip(1).findFirst();
+        var tracks = new LinkedHashMap<String, List<RawLesson>>();
+        sources.forEach(it ->
+                tracks.computeIfAbsent(trackOf(it), _ -> new ArrayList<>()).add(it));
+        return tracks.values().stream()
+                .flatMap(List::stream)
+                .dropWhile(it -> !it.name().equals(name))
+                .skip(1)
+                .findFirst();
+    }
+
+    /** A lesson with a mistake reports it when it is started. */
+    private static String trackOf(RawLesson lesson) {
+        try {
+            return lesson.parse().track();
+        } catch (InvalidLessonException _) {
+            return "";
+        }
     }
 
     public List<String> names() {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.LessonLine;
@@ -12,13 +11,11 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 
 /** A parser for a lesson's commands. It knows a few shell idioms, but no shell ever reads them. */
 public final class LessonLineParser {
-    private static final Pattern PART = Pattern.compile("'[^']*'|\"[^\"]*\"");
-    private static final Pattern WORD = Pattern.compile("(?:" + PART + "|[^\\s'\"]++)++");
-    private static final Pattern SHELL_SYNTAX = Pattern.compile("[|&;<>`$]");
+
     private static final Pattern PIPED = Pattern.compile("printf '([^'%]*)' \\| (.*)");
     private static final Pattern CURL =
             Pattern.compile("curl -s (\\S+/(?:metrics|health|version))(?: \\| grep (\\w+))?");
-    private static final Pattern TYPED_CURL = Pattern.compile("curl (?:-s )?([^-\\s]\\S*)(?: \\| grep (\\w+))?");
+
     private static final List<String> KINDS =
             List.of("run", "fails", "until", "background", "answer", "input", "input-kb");
     private static final int MAX_INPUT_KB = 2000;
@@ -33,27 +30,6 @@ public final class LessonLineParser {
         } catch (RefusedLineException _) {
             return Optional.empty();
         }
-    }
-
-    /**
-     * Parses a line of the command box, which the allow list has to check. A program's folder is
-     * ignored.
-     *
-     * @throws RefusedLineException if it would need a shell
-     */
-    public static LessonLine ofTyped(String text) {
-        var curl = TYPED_CURL.matcher(text);
-        if (curl.matches()) {
-            return new LessonLine.HttpGet(curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
-        }
-        var piped = PIPED.matcher(text);
-        var input = piped.matches() ? piped.group(1).replace("\\n", "\n") : "";
-        var command = (piped.matches() ? piped.group(2) : text)
-                .replaceAll("^time +| *&$", "")
-                .replaceFirst("^\\S*/(?=(labctl|etcdctl|etcdutl) )", "");
-        var run =
-                new LessonLine.Run(args(command.matches("\\w+(ctl|utl)") ? command + " help" : command), false, input);
-        return text.startsWith("time ") ? new LessonLine.Timed(run) : run;
     }
 
     static List<LessonLine> all(LessonYaml yaml) {
@@ -154,17 +130,7 @@ public final class LessonLineParser {
     }
 
     private static List<String> args(String text) {
-        var unquoted = PART.matcher(text).replaceAll("");
-        if (unquoted.contains("'") || unquoted.contains("\"")) {
-            throw new RefusedLineException("a quote is not closed: close it");
-        }
-        if (SHELL_SYNTAX.matcher(unquoted).find()) {
-            throw new RefusedLineException("no shell reads this line: write one command, without | & ; < > $");
-        }
-        var args = WORD.matcher(text.replaceFirst("^\\{etcdutl}", "etcdutl"))
-                .results()
-                .map(it -> unquote(it.group()))
-                .toList();
+        var args = ShellTokenizer.splitLessonLine(text.replaceFirst("^\\{etcdutl}", "etcdutl"));
         if (args.size() > 1 && LessonLine.Run.CLIENTS.contains(args.getFirst())) {
             return args;
         }
@@ -172,11 +138,5 @@ public final class LessonLineParser {
             throw new RefusedLineException("a line is a command of labctl, etcdctl, etcdutl or kubectl");
         }
         return args.subList(1, args.size());
-    }
-
-    private static String unquote(String word) {
-        return PART.matcher(word)
-                .replaceAll(it -> Matcher.quoteReplacement(
-                        it.group().substring(1, it.group().length() - 1)));
     }
 }

@@ -8,6 +8,10 @@ public class RefusedLineException extends RuntimeException {
         super(message);
     }
 
+    public RefusedLineException(String message, Throwable cause) {
+        super(message, cause);
+    }
+
     static RefusedLineException beyondTheLab(String word) {
         return new RefusedLineException("'%s' may reach beyond the lab and is not allowed: remove it".formatted(word));
     }

@@ -3,6 +3,7 @@ package turtlelab.classroom.room.learner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.room.message.RoomJson;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
@@ -27,6 +28,10 @@ public record SeatClient(RoomTransport transport, String token) {
     public List<TeacherNotice> listen(long after) throws IOException {
         return RoomJson.read(post(new SeatMessage.Listen(after)), TeacherNotice.Batch.class)
                 .notices();
+    }
+
+    public SeatOverview fetchOverview() throws IOException {
+        return RoomJson.read(post(new SeatMessage.Overview()), SeatOverview.class);
     }
 
     /** Sends a message and ignores the response. */

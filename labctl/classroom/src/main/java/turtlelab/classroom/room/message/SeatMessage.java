@@ -111,4 +111,8 @@ public sealed interface SeatMessage {
             reason = RoomText.atMost(200, "the reason", reason);
         }
     }
+
+    /** Asks for the agenda, and whether the seat's hand is still up. It shares nothing. */
+    @JsonTypeName("overview")
+    record Overview() implements SeatMessage {}
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.room.message.RoomText;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
@@ -161,6 +162,16 @@ public final class RoomRoster {
             lastOffer = Optional.of(notice(
                     TeacherNotice.Kind.SAY, agenda.get(agendaItem - 1).offer().message()));
         }
+    }
+
+    /** The class as one seat may see it. */
+    public synchronized SeatOverview overview(String token) {
+        var row = row(authenticate(token).entry);
+        return new SeatOverview(
+                row.seat(),
+                row.name(),
+                row.hand(),
+                agenda().stream().map(AgendaRow::toItem).toList());
     }
 
     public synchronized List<AgendaRow> agenda() {

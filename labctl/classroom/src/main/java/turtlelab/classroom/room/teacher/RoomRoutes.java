@@ -32,6 +32,7 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     void register(WebRoutes routes) {
         respond(routes, SeatMessage.Join.class, this::join);
         respond(routes, SeatMessage.Listen.class, this::listen);
+        respond(routes, SeatMessage.Overview.class, (_, http) -> roster.overview(WebRoutes.tokenOf(http)));
         accept(routes, SeatMessage.At.class, roster::report);
         accept(routes, SeatMessage.Help.class, roster::help);
         accept(routes, SeatMessage.Leave.class, roster::leave);

@@ -18,7 +18,7 @@ import { TurtleShape } from "./turtle.js";
 const BATCH_DELAY = 100;
 export const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 
-export class Pond {
+export class ClusterDiagram {
   #root = byId("pond");
   #links = shape("g", { "aria-hidden": "true" });
   #nodes = shape("g");
@@ -42,8 +42,8 @@ export class Pond {
   draw(scene) {
     const { state, time, journal, choice, live } = scene;
     const { lab, health, roles, members, faults, clusters, sent } = state;
-    const still = [lab, health, roles, members, faults, clusters, sent, scene.isStage];
-    if (this.#changed(...still, choice.turtle, choice.trial)) this.#drawStill(scene);
+    const still = [lab, health, roles, members, faults, clusters, sent, scene.isCompact];
+    if (this.#changed(...still, choice.turtle, choice.preview)) this.#drawStill(scene);
     const moving = !(REDUCED_MOTION.matches && state.clock.rate === 1 && live);
     for (const { name, role } of this.#turtles) {
       const waits = role && role.role !== "leader" && role.role !== "learner";
@@ -56,25 +56,26 @@ export class Pond {
   }
 
   /** @param {Scene} scene */
-  #drawStill({ state, choice, isStage }) {
+  #drawStill({ state, choice, isCompact }) {
     this.#turtles = turtles(state);
-    this.#places = places(this.#turtles.map(({ name }) => name));
-    set(this.#root, { viewBox: frame([...this.#places.values()], isStage) });
-    const wouldBeCut = (/** @type {string[]} */ ...ends) => isCutBy(choice.trial?.deed, ends);
+    this.#places = places(this.#turtles.map(({ name }) => name), isCompact);
+    this.#root.classList.toggle("compact", isCompact);
+    set(this.#root, { viewBox: frame([...this.#places.values()], isCompact) });
+    const wouldBeCut = (/** @type {string[]} */ ...ends) => isCutBy(choice.preview?.action, ends);
     this.#links.replaceChildren(...links(this.#places, state.faults, wouldBeCut));
     for (const [name, { root }] of this.#shapes) {
       if (this.#places.has(name)) continue;
       root.remove();
       this.#shapes.delete(name);
     }
-    for (const turtle of this.#turtles) this.#drawTurtle(turtle, isStage);
+    for (const turtle of this.#turtles) this.#drawTurtle(turtle, isCompact);
   }
 
   /**
    * @param {Turtle} turtle
-   * @param {boolean} isStage
+   * @param {boolean} isCompact
    */
-  #drawTurtle(turtle, isStage) {
+  #drawTurtle(turtle, isCompact) {
     const { name, role } = turtle;
     let drawn = this.#shapes.get(name);
     if (!drawn) {
@@ -88,19 +89,19 @@ export class Pond {
     const away = leader ? degrees(at, leader) : degrees(middle, at);
     drawn.draw(turtle, {
       at,
-      crowded: isStage || isCrowded(this.#places.size),
+      crowded: isCompact || isCrowded(this.#places.size),
       gaze: role?.role === "leader" ? 0 : away + 90,
       chosen: this.#choice.turtle === name,
-      doomed: turtle.heard && this.#choice.trial?.without.includes(name) === true,
+      doomed: turtle.heard && this.#choice.preview?.without.includes(name) === true,
     });
   }
 }
 
 /**
- * @param {import("../panel/action-preview.js").Deed | undefined} deed
+ * @param {import("../panel/action-preview.js").Action | undefined} action
  * @param {string[]} ends of a link
  */
-function isCutBy(deed, ends) {
-  const cuts = deed?.verb === "isolate" || deed?.verb === "cut";
-  return cuts && deed.words.every((name) => ends.includes(name));
+function isCutBy(action, ends) {
+  const cuts = action?.verb === "isolate" || action?.verb === "cut";
+  return cuts && action.words.every((name) => ends.includes(name));
 }

@@ -4,9 +4,10 @@
 /** @typedef {{x: number, y: number}} Point */
 
 const WIDER = 1.18;
+const FLATTER = { few: 0.62, many: 0.75 };
 const MARGIN = { side: 105, top: 84, bottom: 132 };
 const LEAST = { width: 560, height: 440 };
-const STAGE_MARGIN = { side: 275, top: 78, bottom: 66 };
+const COMPACT_MARGIN = { side: 275, top: 78, bottom: 66 };
 const CROWDED_MARGIN = { side: 215, top: 70, bottom: 70 };
 
 /**
@@ -17,30 +18,34 @@ export function isCrowded(count) {
   return count > 5;
 }
 
-/** @param {string[]} names */
-export function places(names) {
+/**
+ * @param {string[]} names
+ * @param {boolean} isCompact whether the ring is flattened
+ */
+export function places(names, isCompact = false) {
   const count = names.length;
   const [spacing, wider] = isCrowded(count) ? [30, 1] : [37, WIDER];
   const radius = count < 2 ? 0 : Math.max(count === 4 ? 175 : 150, count * spacing);
+  const flatter = isCompact && !isCrowded(count) ? FLATTER[count > 3 ? "many" : "few"] : 1;
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   return new Map(names.map((name, i) => {
     const angle = start + (2 * Math.PI * i) / count;
-    return [name, { x: wider * radius * Math.cos(angle), y: radius * Math.sin(angle) }];
+    return [name, { x: wider * radius * Math.cos(angle), y: flatter * radius * Math.sin(angle) }];
   }));
 }
 
 /**
  * The `viewBox` that holds them with their names.
  * @param {Point[]} points
- * @param {boolean} isStage whose large labels stand beside the turtles
+ * @param {boolean} isCompact whether large labels stand beside the turtles
  */
-export function frame(points, isStage) {
-  const margin = isStage ? STAGE_MARGIN : isCrowded(points.length) ? CROWDED_MARGIN : MARGIN;
+export function frame(points, isCompact) {
+  const margin = isCompact ? COMPACT_MARGIN : isCrowded(points.length) ? CROWDED_MARGIN : MARGIN;
   const top = Math.min(0, ...points.map(({ y }) => y)) - margin.top;
   const bottom = Math.max(0, ...points.map(({ y }) => y)) + margin.bottom;
   const reach = Math.max(0, ...points.map(({ x }) => Math.abs(x))) + margin.side;
   const width = Math.max(LEAST.width, 2 * reach);
-  const height = Math.max(isStage ? 0 : LEAST.height, bottom - top);
+  const height = Math.max(isCompact ? 0 : LEAST.height, bottom - top);
   return [-width / 2, (top + bottom - height) / 2, width, height].map(Math.round).join(" ");
 }
 

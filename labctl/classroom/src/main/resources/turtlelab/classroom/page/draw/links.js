@@ -61,12 +61,12 @@ function link(way, forth, back) {
 /**
  * @param {Way} way
  * @param {string} sign
- * @param {string} [manner]
+ * @param {string} [options]
  */
-function cut(way, sign, manner) {
+function cut(way, sign, options) {
   const transform = `${translate(way.spot)} rotate(${degrees(way.from, way.to)})`;
   const mark = shape("path", { class: "sign", d: sign, transform });
-  return shape("g", { class: classes("link cut", manner) }, line(way), mark);
+  return shape("g", { class: classes("link cut", options) }, line(way), mark);
 }
 
 /** @param {Way} way */

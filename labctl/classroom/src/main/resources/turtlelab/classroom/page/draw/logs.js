@@ -29,6 +29,14 @@ const INTERNAL = new Map([
 export class Logs {
   #changed = changes();
 
+  /** @param {Scene["choice"]} choice a click on a row selects its turtle */
+  constructor(choice) {
+    byId("logs").onclick = ({ target }) => {
+      const row = target instanceof Element ? target.closest("[data-turtle]") : null;
+      choice.turtle = row?.getAttribute("data-turtle") ?? choice.turtle;
+    };
+  }
+
   /** @param {Scene} scene */
   draw({ state, isStage }) {
     const { lab, logs, health, members, clusters } = state;
@@ -89,9 +97,10 @@ function row({ name, cells, instead, stale }, width, progress) {
     ? [element("td", { colspan: width }, element("span", { class: "instead" }, instead))]
     : cells.map(cell);
   const title = heading("row", name);
-  if (!stale) return element("tr", {}, title, ...rest, ...known);
+  if (!stale) return element("tr", { "data-turtle": name }, title, ...rest, ...known);
   title.append(element("small", {}, ` ${stale}`));
-  return element("tr", { class: "stale", title: "The last known log" }, title, ...rest, ...known);
+  const attributes = { class: "stale", title: "The last known log", "data-turtle": name };
+  return element("tr", attributes, title, ...rest, ...known);
 }
 
 /** @param {Entry} entry */

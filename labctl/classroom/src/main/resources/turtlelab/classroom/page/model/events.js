@@ -6,8 +6,8 @@
  *   warning?: string}} Lab
  * @typedef {"healthy" | "unhealthy" | "paused" | "stopped" | "unknown"} Condition
  * @typedef {{type: "node", name: string, condition: Condition, reason?: string}} Health
- * @typedef {"follower" | "asking" | "candidate" | "leader" | "learner"} Office
- * @typedef {{type: "role", name: string, role: Office, term: number, leader?: string,
+ * @typedef {"follower" | "asking" | "candidate" | "leader" | "learner"} RaftRole
+ * @typedef {{type: "role", name: string, role: RaftRole, term: number, leader?: string,
  *   vote?: string}} Role
  * @typedef {{type: "patience", name: string, left: number, length: number}} Patience
  * @typedef {{index: number, term: number, kind: string, key?: string}} Entry
@@ -42,7 +42,7 @@
  * @typedef {{began: number, commands: string[], question?: string, choices: string[],
  *   usesIncident: boolean, guide?: StepGuide}} StepControls
  * @typedef {{tools: string[], warnings: Record<string, string>, wasChecked: boolean,
- *   deadEnd: boolean, result?: string}} StepGuide
+ *   deadEnd: boolean, result?: string, settingUp?: boolean}} StepGuide
  * @typedef {{name: string, title: string, track: string, minutes: number}} CourseItem
  * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
  *   finished: string[]}} Course

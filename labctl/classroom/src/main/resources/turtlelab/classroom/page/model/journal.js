@@ -3,7 +3,7 @@
 
 /** @import { Seen } from "./events.js" */
 /** @import { State } from "./state.js" */
-import { Chronicle } from "./time-spans.js";
+import { TimeSpans } from "./time-spans.js";
 import { fold, NOTHING } from "./state.js";
 
 export const KEPT_MILLIS = 10 * 60_000;
@@ -23,7 +23,7 @@ export class Journal {
 
   #keepsAll;
   latest = NOTHING;
-  chronicle = new Chronicle();
+  chronicle = new TimeSpans();
 
   /** A live journal forgets old events and earlier labs; that of a replay keeps all. */
   constructor({ keepsAll = false } = {}) {
@@ -82,7 +82,7 @@ export class Journal {
     if (isNewLab && !this.#keepsAll) {
       this.#chunks = [];
       this.#asked = undefined;
-      this.chronicle = new Chronicle();
+      this.chronicle = new TimeSpans();
     }
     const open = this.#chunks.at(-1);
     if (open && open.events.length < CHUNK_EVENTS) open.events.push(event);

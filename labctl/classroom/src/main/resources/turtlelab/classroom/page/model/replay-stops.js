@@ -7,7 +7,8 @@
 const TOGETHER = 150;
 
 /**
- * The end of each burst of events that changes the stage, while a lab has logs to show.
+ * The end of each burst of events that changes the stage, while a lab has logs to show. The
+ * events of a lesson's setup are left out, so a step begins as the participant found it.
  * @param {Seen[]} events
  */
 export function replayStops(events) {
@@ -15,6 +16,7 @@ export function replayStops(events) {
   const stops = [];
   let burst = -Infinity;
   let hasLogs = false;
+  let isSettingUp = false;
   /** @type {string | undefined} */
   let result;
   for (const event of events) {
@@ -22,9 +24,13 @@ export function replayStops(events) {
     if (event.type === "log") hasLogs = true;
     /** @type {string | undefined} */
     const found = event.type === "lesson" ? event.controls?.guide?.result : result;
-    const isVisible = found !== result || ["moment", "message", "log", "key"].includes(event.type);
+    /** @type {boolean} */
+    const wasSettingUp = isSettingUp;
+    if (event.type === "lesson") isSettingUp = event.controls?.guide?.settingUp === true;
+    const isVisible =
+      wasSettingUp || found !== result || ["moment", "message", "log", "key"].includes(event.type);
     result = found;
-    if (!hasLogs || !isVisible) continue;
+    if (!hasLogs || !isVisible || isSettingUp) continue;
     if (event.at - burst <= TOGETHER) stops.pop();
     else burst = event.at;
     stops.push(event.at);

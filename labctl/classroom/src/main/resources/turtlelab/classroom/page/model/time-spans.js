@@ -14,7 +14,7 @@ import { turtles } from "./turtles.js";
 const SHAPING = new Set(["lab", "node", "role", "faults", "members"]);
 const MAX_ITEMS = 2000;
 
-export class Chronicle {
+export class TimeSpans {
   /** @type {Span[]} */
   spans = [];
   /** @type {(Moment & {at: number})[]} */

@@ -1,12 +1,12 @@
 // @ts-check
 // The flow of an action: its preview, the equivalent command, and the result.
 
-import { change, Refusal } from "../../web/server.js";
+import { post, Refusal } from "../../web/server.js";
 import { element, visibleLines } from "../../web/text.js";
 
 /**
- * @typedef {{verb: string, words: string[]}} Deed
- * @typedef {{deed: Deed, without: string[]}} Trial
+ * @typedef {{verb: string, words: string[]}} Action
+ * @typedef {{action: Action, without: string[]}} Preview
  * @typedef {{command: string, safe: boolean, sentence: string, without: string[]}} Forecast
  * @typedef {{command: string, ending: "done" | "refused" | "failed", said: string}} Outcome
  */
@@ -14,9 +14,9 @@ import { element, visibleLines } from "../../web/text.js";
 /**
  * @param {string} verb
  * @param {...(string | number)} words
- * @returns {Deed}
+ * @returns {Action}
  */
-export function deed(verb, ...words) {
+export function createAction(verb, ...words) {
   return { verb, words: words.map(String) };
 }
 
@@ -38,9 +38,9 @@ function replacementWarning(refusal) {
 }
 
 /** A panel that shows the latest action. */
-export class Proposal {
+export class ActionPanel {
   #box;
-  #onTrial;
+  #onPreview;
   #quiet;
   #onDone;
   /** Responses to earlier requests are not shown. */
@@ -50,13 +50,13 @@ export class Proposal {
 
   /**
    * @param {HTMLElement} box
-   * @param {{onTrial?: (trial?: Trial) => void, quiet?: (verb: string) => boolean,
-   *   onDone?: () => void}} manner
+   * @param {{onPreview?: (preview?: Preview) => void, quiet?: (verb: string) => boolean,
+   *   onDone?: () => void}} options
    *   a successful `quiet` action shows only its command, since the page shows the effect
    */
-  constructor(box, { onTrial = () => {}, quiet = () => false, onDone = () => {} } = {}) {
+  constructor(box, { onPreview = () => {}, quiet = () => false, onDone = () => {} } = {}) {
     this.#box = box;
-    this.#onTrial = onTrial;
+    this.#onPreview = onPreview;
     this.#quiet = quiet;
     this.#onDone = onDone;
     addEventListener("keydown", ({ key }) => key === "Escape" && this.close());
@@ -64,38 +64,38 @@ export class Proposal {
 
   /**
    * Asks what would happen, and offers to do it.
-   * @param {Deed} wish
+   * @param {Action} action
    */
-  async propose(wish) {
+  async propose(action) {
     this.#opener = document.activeElement;
     /** @type {Forecast | undefined} */
-    const forecast = await this.#ask("/what-if", wish, "Loading the preview…");
+    const forecast = await this.#ask("/what-if", action, "Loading the preview…");
     if (!forecast) return;
     const { safe, sentence, command, without } = forecast;
     if (!command) return this.#show("failed", sentence, "");
-    const go = button("Do it", () => this.perform(wish), { class: safe ? "main" : "danger" });
+    const go = button("Do it", () => this.perform(action), { class: safe ? "main" : "danger" });
     this.#show(safe ? "forecast" : "unsafe", sentence, command, go, this.#cancel());
-    this.#onTrial({ deed: wish, without });
+    this.#onPreview({ action, without });
     go.focus();
   }
 
   /**
-   * @param {Deed} wish
+   * @param {Action} action
    * @param {string} [despite] the guard's refusal message, to force the action
    */
-  async perform(wish, despite) {
+  async perform(action, despite) {
     /** @type {Outcome | undefined} */
-    const outcome = await this.#ask("/do", { ...wish, despite }, "Running…");
+    const outcome = await this.#ask("/do", { ...action, despite }, "Running…");
     if (!outcome) return;
     const { ending, said, command } = outcome;
     if (ending === "refused") {
-      const insist = () => this.perform(wish, said);
+      const insist = () => this.perform(action, said);
       const replaces = said.includes("--replace");
       const go = button(replaces ? "Replace the lab" : "Force", insist, { class: "danger" });
       const text = replaces ? replacementWarning(said) : said;
       this.#show(replaces ? "unsafe" : ending, text, command, go, this.#cancel());
     } else if (ending === "done") {
-      this.#show(ending, this.#quiet(wish.verb) ? "" : said.trim() || "Done.", command);
+      this.#show(ending, this.#quiet(action.verb) ? "" : said.trim() || "Done.", command);
       this.#onDone();
     } else {
       this.#show(ending, said, command);
@@ -124,7 +124,7 @@ export class Proposal {
     const turn = ++this.#turn;
     this.#show("waiting", meanwhile, "");
     try {
-      const answer = await change(path, body);
+      const answer = await post(path, body);
       return turn === this.#turn ? answer : undefined;
     } catch (failure) {
       const why = failure instanceof Refusal ? failure.message : "The server does not respond.";
@@ -141,7 +141,7 @@ export class Proposal {
   #show(kind, text, command, ...buttons) {
     const hadFocus = this.#box.contains(document.activeElement);
     const said = document.createTextNode(visibleLines(text.trim()));
-    this.#onTrial();
+    this.#onPreview();
     this.#box.dataset.kind = kind;
     this.#box.replaceChildren(
       ...(text ? [element("p", { tabindex: 0 }, said)] : []),

@@ -6,11 +6,11 @@
 /** @import { Turtle } from "../model/turtles.js" */
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, write } from "../../web/text.js";
-import { changes, set } from "../draw/primitives.js";
+import { changes } from "../draw/primitives.js";
 import { NOTHING } from "../model/state.js";
 import { turtles } from "../model/turtles.js";
-import { button, deed, Proposal } from "./action-preview.js";
-import { offerClient } from "./client.js";
+import { button, createAction, ActionPanel } from "./action-preview.js";
+import { setUpClient } from "./client.js";
 import { FaultMenu } from "./fault-menu.js";
 
 /** @type {[label: string, verb: string, fits: (turtle: Turtle) => boolean][]} */
@@ -40,16 +40,17 @@ function canCampaign({ role, learner }) {
   return !!role && role.role !== "leader" && !learner;
 }
 
-export class Hands {
+export class ActionBar {
   #menu = new FaultMenu((verb, ...words) => this.#propose(verb, ...words));
   #changed = changes();
   #choiceChanged = changes();
+  #exerciseChanged = changes();
   #namesChanged = changes();
   #faultsChanged = changes();
-  #pendingRequest = new Proposal(byId("client-answer"));
+  #pendingRequest = new ActionPanel(byId("client-answer"));
   #latest = NOTHING;
   #buttons;
-  #proposal;
+  #panel;
   #playhead;
 
   /**
@@ -58,23 +59,24 @@ export class Hands {
    */
   constructor(choice, playhead) {
     this.#playhead = playhead;
-    this.#proposal = new Proposal(byId("answer"), {
-      onTrial: (trial) => (choice.trial = trial),
+    this.#panel = new ActionPanel(byId("answer"), {
+      onPreview: (preview) => (choice.preview = preview),
       quiet: (verb) => verb === "time_timeout",
     });
     this.#buttons = ON_A_TURTLE.map(([label, verb, fits]) => ({
       fits,
       made: button(label, () => this.#propose(verb, choice.turtle), {
         "data-tool": TOOLS[verb] ?? "fault",
+        "data-verb": verb,
       }),
     }));
-    offerClient((verb, ...words) => {
+    setUpClient((verb, ...words) => {
       playhead.goLive();
-      const wish = deed(verb, choice.turtle, ...words);
+      const action = createAction(verb, choice.turtle, ...words);
       // While time is paused a request outlasts other actions, so it has a place of its own.
-      const place = this.#latest.clock.rate === 0 ? this.#pendingRequest : this.#proposal;
+      const place = this.#latest.clock.rate === 0 ? this.#pendingRequest : this.#panel;
       const endsStep = this.#latest.lesson?.controls?.guide?.warnings[`${verb} ${words[0]}`];
-      void (endsStep ? place.propose(wish) : place.perform(wish));
+      void (endsStep ? place.propose(action) : place.perform(action));
     });
     const made = this.#buttons.map((each) => each.made);
     byId("deeds").append(...made.slice(0, 6), this.#menu.root, ...made.slice(6));
@@ -85,19 +87,21 @@ export class Hands {
   draw({ journal: { latest }, choice }) {
     const { lab, health, roles, members, faults } = latest;
     if (lab?.nodes.length === 0 && this.#latest.lab !== lab) this.#pendingRequest.close();
+    if (this.#exerciseChanged(latest.lesson?.controls?.began, latest.incident?.began)) this.#panel.close();
     this.#latest = latest;
     if (this.#faultsChanged(faults)) this.#drawFaults(faults);
     if (!this.#changed(lab, health, roles, members, choice.turtle)) return;
     const all = turtles(latest);
     const chosen = all.find(({ name }) => name === choice.turtle) ?? all.at(0);
     choice.turtle = chosen?.name ?? "";
+    byId("hands").classList.toggle("absent", !chosen);
     write(byId("chosen"), choice.turtle);
     for (const { fits, made } of this.#buttons) {
-      set(made, { "aria-disabled": !chosen || !fits(chosen) });
+      made.classList.toggle("absent", !chosen || !fits(chosen));
     }
     const others = (lab?.nodes ?? []).filter((name) => name !== choice.turtle);
     if (this.#namesChanged(choice.turtle, ...others)) this.#menu.offer(choice.turtle, others);
-    if (this.#choiceChanged(choice.turtle) && choice.trial) this.#proposal.close();
+    if (this.#choiceChanged(choice.turtle) && choice.preview) this.#panel.close();
   }
 
   /** @param {Fault[]} faults */
@@ -116,6 +120,6 @@ export class Hands {
    */
   #propose(verb, ...words) {
     this.#playhead.goLive();
-    void this.#proposal.propose(deed(verb, ...words));
+    void this.#panel.propose(createAction(verb, ...words));
   }
 }

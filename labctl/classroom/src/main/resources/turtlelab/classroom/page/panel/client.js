@@ -4,7 +4,7 @@
 import { byId } from "../../web/text.js";
 
 /** @param {(verb: string, ...words: string[]) => void} send to the chosen turtle */
-export function offerClient(send) {
+export function setUpClient(send) {
   const [key, value, serializable] = ["key", "value", "serializable"].map(
     (id) => /** @type {HTMLInputElement} */ (byId(id)),
   );

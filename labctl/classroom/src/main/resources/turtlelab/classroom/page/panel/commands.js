@@ -2,25 +2,25 @@
 // A Run button and an output box for each of a step's commands. Only the command's number is sent.
 
 import { element } from "../../web/text.js";
-import { button, deed, Proposal } from "./action-preview.js";
+import { button, createAction, ActionPanel } from "./action-preview.js";
 
 const TABLE = /\S {2,}\S/;
 
 export class StepCommands {
   /**
    * By position in the text. Outputs survive a redraw, which a new leader's name can cause.
-   * @type {{box: HTMLElement, proposal: Proposal}[]}
+   * @type {{box: HTMLElement, panel: ActionPanel}[]}
    */
   #outputs = [];
   #onRun;
 
-  /** @param {() => void} onRun */
+  /** @param {(number: number) => boolean} onRun returns whether the command box has taken the command */
   constructor(onRun) {
     this.#onRun = onRun;
   }
 
   clear() {
-    for (const { proposal } of this.#outputs) proposal.close();
+    for (const { panel } of this.#outputs) panel.close();
   }
 
   /**
@@ -32,11 +32,10 @@ export class StepCommands {
       const command = line.getAttribute("data-command") ?? "";
       const number = runnable.indexOf(command) + 1;
       if (number === 0) return;
-      const { box, proposal } = (this.#outputs[position] ??= output());
+      const { box, panel } = (this.#outputs[position] ??= output());
       const run = async () => {
-        if (proposal.isWaiting) return;
-        this.#onRun();
-        await proposal.perform(deed("lesson_run", number));
+        if (panel.isWaiting || this.#onRun(number)) return;
+        await panel.perform(createAction("lesson_run", number));
         box.classList.toggle("table", TABLE.test(box.textContent ?? ""));
         box.scrollIntoView({ block: "nearest" });
       };
@@ -49,5 +48,5 @@ export class StepCommands {
 
 function output() {
   const box = element("div", { class: "answer output", "aria-live": "polite" });
-  return { box, proposal: new Proposal(box) };
+  return { box, panel: new ActionPanel(box) };
 }

@@ -6,7 +6,7 @@
 /** @import { Scene } from "../scene.js" */
 import { byId, element } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
-import { button, deed, Proposal } from "./action-preview.js";
+import { button, createAction, ActionPanel } from "./action-preview.js";
 import { blocks } from "./prose.js";
 
 const FIRST_LESSON = "first-cluster";
@@ -16,7 +16,7 @@ const OFFER = /^labctl ((?:lesson|incident) start .+)$/;
 export class CoursePanel {
   #dialog = /** @type {HTMLDialogElement} */ (byId("course"));
   #engine = /** @type {HTMLSelectElement} */ (byId("engine"));
-  #proposal = new Proposal(byId("course-answer"), {
+  #panel = new ActionPanel(byId("course-answer"), {
     quiet: () => true,
     onDone: () => this.#dialog.close(),
   });
@@ -27,9 +27,17 @@ export class CoursePanel {
   /** @param {Playhead} playhead */
   constructor(playhead) {
     this.#playhead = playhead;
-    byId("course-open").onclick = () => this.#dialog.showModal();
+    byId("course-open").onclick = () => {
+      this.#dialog.classList.remove("starting");
+      this.#dialog.showModal();
+    };
     byId("course-close").onclick = () => this.#dialog.close();
     byId("lesson-start").onclick = () => this.#start("lesson", FIRST_LESSON);
+  }
+
+  /** @param {string} command of an offer, or of an item of the agenda */
+  accept(command) {
+    this.#perform("accept_offer", command);
   }
 
   /** @param {Scene} scene */
@@ -53,8 +61,9 @@ export class CoursePanel {
    */
   #perform(verb, word) {
     this.#playhead.goLive();
+    this.#dialog.classList.toggle("starting", verb === "accept_offer");
     if (!this.#dialog.open) this.#dialog.showModal();
-    if (!this.#proposal.isWaiting) void this.#proposal.perform(deed(verb, word));
+    if (!this.#panel.isWaiting) void this.#panel.perform(createAction(verb, word));
   }
 
   /** @param {Course} course */
@@ -79,8 +88,7 @@ export class CoursePanel {
     for (const code of byId("notice-text").querySelectorAll("code")) {
       const [, words] = OFFER.exec(code.textContent ?? "") ?? [];
       const title = "Replaces the lab of your present lesson";
-      const accept = () => this.#perform("accept_offer", words);
-      if (words) code.after(" ", button("Accept", accept, { title }));
+      if (words) code.after(" ", button("Accept", () => this.accept(words), { title, class: "main" }));
     }
   }
 }

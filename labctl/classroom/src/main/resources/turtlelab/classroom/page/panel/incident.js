@@ -5,20 +5,20 @@
 /** @import { Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
-import { deed, Proposal } from "./action-preview.js";
+import { createAction, ActionPanel } from "./action-preview.js";
 
 const TITLES = { open: "Pager", repaired: "Repaired", "given-up": "Given up" };
 
 export class IncidentPanel {
-  #proposal = new Proposal(byId("incident-answer"), { quiet: () => true });
+  #panel = new ActionPanel(byId("incident-answer"), { quiet: () => true });
   #changed = changes();
   #stateChanged = changes();
   #textChanged = changes();
 
   constructor() {
-    byId("incident-finish").onclick = () => this.#proposal.perform(deed("incident_finish"));
-    byId("incident-hint").onclick = () => this.#proposal.propose(deed("incident_hint"));
-    byId("incident-give-up").onclick = () => this.#proposal.propose(deed("incident_give_up"));
+    byId("incident-finish").onclick = () => this.#panel.perform(createAction("incident_finish"));
+    byId("incident-hint").onclick = () => this.#panel.propose(createAction("incident_hint"));
+    byId("incident-give-up").onclick = () => this.#panel.propose(createAction("incident_give_up"));
   }
 
   /** @param {Scene} scene */
@@ -31,7 +31,7 @@ export class IncidentPanel {
     const { began, state, hints, points, costs } = incident;
     write(byId("points"), `${points} points`);
     write(byId("costs"), [`Par: ${incident.par}`, ...costs].join("; "));
-    if (this.#stateChanged(began, state)) this.#proposal.close();
+    if (this.#stateChanged(began, state)) this.#panel.close();
     if (this.#textChanged(began, state, hints.length)) drawText(incident);
   }
 }
@@ -39,7 +39,7 @@ export class IncidentPanel {
 /** @param {Incident} incident */
 function drawText({ state, headline, text, hints, debrief }) {
   write(byId("incident-title"), `${TITLES[state]}: ${headline}`);
-  byId("incident-buttons").hidden = state !== "open";
+  for (const id of ["incident-buttons", "incident-tools"]) byId(id).hidden = state !== "open";
   const open = [text, ...hints.map((hint) => `Hint: ${hint}`)];
   const lines = state === "open" ? open : debrief.slice(1).filter(Boolean);
   byId("pager").replaceChildren(...lines.map((line) => {

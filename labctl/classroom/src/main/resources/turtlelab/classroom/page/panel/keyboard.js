@@ -15,7 +15,7 @@ export function listenToKeys() {
 /** @param {KeyboardEvent} event */
 function isTaken({ target, key }) {
   if (!(target instanceof Element)) return false;
-  return target.closest(`input, select, dialog${key === " " ? ", button" : ""}`) !== null;
+  return target.closest(`input, textarea, select, dialog${key === " " ? ", button" : ""}`) !== null;
 }
 
 /** @param {number} number from 1 */

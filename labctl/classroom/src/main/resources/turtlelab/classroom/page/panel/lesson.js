@@ -6,32 +6,39 @@
 /** @import { Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
-import { button, deed, Proposal } from "./action-preview.js";
+import { button, createAction, ActionPanel } from "./action-preview.js";
 import { StepCommands } from "./commands.js";
 import { blocks, inline } from "./prose.js";
 import { StepQuestion } from "./question.js";
 
 export class LessonPanel {
-  #proposal = new Proposal(byId("lesson-answer"), { quiet: (verb) => verb !== "lesson_solve" });
+  #panel = new ActionPanel(byId("lesson-answer"), { quiet: (verb) => verb !== "lesson_solve" });
   #changed = changes();
   #stepChanged = changes();
   #questionChanged = changes();
   #hintsChanged = changes();
   #textChanged = changes();
-  #question = new StepQuestion((text) => this.#proposal.perform(deed("lesson_answer", text)));
+  #question = new StepQuestion((text) => this.#panel.perform(createAction("lesson_answer", text)));
   #stepsChanged = changes();
   #step = 1;
   #commands;
 
-  /** @param {Playhead} playhead */
-  constructor(playhead) {
-    this.#commands = new StepCommands(() => playhead.goLive());
+  /**
+   * @param {Playhead} playhead
+   * @param {import("./console.js").CommandBox} box has more room for output than this panel
+   */
+  constructor(playhead, box) {
+    this.#commands = new StepCommands((number) => {
+      playhead.goLive();
+      if (box.layout.isOpen) box.run(`labctl lesson run ${number}`);
+      return box.layout.isOpen;
+    });
     for (const verb of ["check", "hint", "next"]) {
-      byId(`lesson-${verb}`).onclick = () => this.#proposal.perform(deed(`lesson_${verb}`));
+      byId(`lesson-${verb}`).onclick = () => this.#panel.perform(createAction(`lesson_${verb}`));
     }
-    byId("lesson-retry").onclick = () => this.#proposal.propose(deed("lesson_retry", this.#step));
+    byId("lesson-retry").onclick = () => this.#panel.propose(createAction("lesson_retry", this.#step));
     for (const verb of ["solve", "reset"]) {
-      byId(`lesson-${verb}`).onclick = () => this.#proposal.propose(deed(`lesson_${verb}`));
+      byId(`lesson-${verb}`).onclick = () => this.#panel.propose(createAction(`lesson_${verb}`));
     }
   }
 
@@ -49,6 +56,7 @@ export class LessonPanel {
     if (this.#stepsChanged(lesson.step, lesson.steps)) this.#drawSteps(lesson);
     if (this.#stepChanged(began, lesson.step)) {
       this.#commands.clear();
+      if (!this.#panel.isWaiting) this.#panel.close();
       byId("reading").scrollTop = 0;
     }
     if (this.#textChanged(began, lesson.step, lesson.text, ...commands)) {
@@ -64,7 +72,7 @@ export class LessonPanel {
   /** @param {Lesson} lesson */
   #drawSteps({ step, steps }) {
     byId("steps").replaceChildren(...Array.from({ length: steps }, (_, i) =>
-      button(String(i + 1), () => this.#proposal.propose(deed("lesson_retry", i + 1)), {
+      button(String(i + 1), () => this.#panel.propose(createAction("lesson_retry", i + 1)), {
         class: i < step ? "reached" : "",
         title: `Begin step ${i + 1}`,
       })));
@@ -80,7 +88,7 @@ export class LessonPanel {
     if (!prediction) return;
     const { ask, answers, chosen, right } = prediction;
     const offered = answers.map((answer, i) => {
-      const made = button("", () => this.#proposal.perform(deed("lesson_predict", i + 1)), {
+      const made = button("", () => this.#panel.perform(createAction("lesson_predict", i + 1)), {
         "aria-pressed": String(chosen === i + 1),
         "aria-disabled": String(right !== undefined),
         class: right === i + 1 ? "right" : right !== undefined && chosen === i + 1 ? "wrong" : "",
@@ -139,12 +147,17 @@ function drawHints(lesson) {
 function drawVerdict(lesson) {
   const { unmet, step, steps } = lesson;
   const done = step === steps ? "✓ The lesson is done." : "✓ This step is done.";
-  const { wasChecked = true, deadEnd = false } = lesson.controls?.guide ?? {};
+  const { wasChecked = true, deadEnd = false, settingUp = false } = lesson.controls?.guide ?? {};
   // Before the first check, what is missing could give the solution away.
-  const missing = wasChecked || deadEnd
+  let missing = wasChecked || deadEnd
     ? [deadEnd ? "✕ " : "Not yet: ", ...inline(lesson, unmet)]
     : ["Press Check to see what is missing."];
+  if (settingUp) missing = ["Your lab is starting. If that has failed, press Retry."];
   const verdict = element("span", {}, ...(unmet ? missing : [done]));
+  const isOpen = Boolean(unmet) && !settingUp;
+  for (const verb of ["check", "hint", "solve"]) byId(`lesson-${verb}`).classList.toggle("absent", !isOpen);
+  byId("lesson-next").classList.toggle("absent", settingUp);
+  byId("lesson-check").classList.toggle("main", isOpen && !deadEnd);
   byId("lesson-retry").classList.toggle("main", deadEnd);
   byId("unmet").classList.toggle("dead-end", deadEnd);
   if (byId("unmet").textContent !== verdict.textContent) byId("unmet").replaceChildren(verdict);

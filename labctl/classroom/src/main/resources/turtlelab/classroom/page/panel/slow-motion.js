@@ -7,7 +7,7 @@
 
 import { byId, write } from "../../web/text.js";
 import { changes, set } from "../draw/primitives.js";
-import { button, deed, Proposal } from "./action-preview.js";
+import { button, createAction, ActionPanel } from "./action-preview.js";
 
 /** @type {[label: string, verb: string, rate: number][]} */
 const RATES = [
@@ -18,8 +18,9 @@ const RATES = [
 ];
 
 export class SlowMotion {
-  #proposal = new Proposal(byId("time-answer"), { quiet: () => true });
+  #panel = new ActionPanel(byId("time-answer"), { quiet: () => true });
   #changed = changes();
+  #lessonChanged = changes();
   #rates = RATES.map(([label, verb, rate]) => ({
     rate,
     made: button(label, () => this.#act(verb)),
@@ -53,6 +54,7 @@ export class SlowMotion {
   draw({ journal }) {
     const { clock, held, lesson } = journal.latest;
     this.#warnings = lesson?.controls?.guide?.warnings ?? {};
+    if (this.#lessonChanged(lesson?.controls?.began)) this.#panel.close();
     if (!this.#changed(clock, held)) return;
     for (const { rate, made } of this.#rates) {
       set(made, { "aria-pressed": rate === clock.rate, "aria-disabled": !clock.changeable });
@@ -62,6 +64,7 @@ export class SlowMotion {
     write(byId("held-count"), `${held.length} held`);
     byId("speed").classList.toggle("usual", clock.rate === 1 && clock.changeable);
     byId("go-on").hidden = clock.rate === 1;
+    for (const id of ["deliver-all", "drop-all"]) byId(id).classList.toggle("absent", held.length === 0);
     byId("gate").hidden = clock.rate !== 0;
   }
 
@@ -71,7 +74,7 @@ export class SlowMotion {
    */
   #act(verb, ...words) {
     this.#playhead.goLive();
-    const wish = deed(verb, ...words);
-    void (verb in this.#warnings ? this.#proposal.propose(wish) : this.#proposal.perform(wish));
+    const action = createAction(verb, ...words);
+    void (verb in this.#warnings ? this.#panel.propose(action) : this.#panel.perform(action));
   }
 }

@@ -3,7 +3,7 @@
 
 import { byId } from "../../web/text.js";
 
-export function offerLooks() {
+export function setUpAppearance() {
   offer("dark", matchMedia("(prefers-color-scheme: dark)").matches, (on) => {
     document.documentElement.dataset.theme = on ? "dark" : "light";
   });

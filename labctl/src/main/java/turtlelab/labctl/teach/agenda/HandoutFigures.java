@@ -1,0 +1,87 @@
+package turtlelab.labctl.teach.agenda;
+
+import java.util.Collections;
+import java.util.Optional;
+import turtlelab.classroom.lesson.LessonSetup;
+
+/** The figures of a handout, as HTML that prints in black and white. They contain no text from a lesson's files. */
+final class HandoutFigures {
+    private static final int NODE_WIDTH = 110;
+
+    private HandoutFigures() {}
+
+    /** The cluster with which a lesson begins; empty if it begins without one. */
+    static String drawCluster(LessonSetup setup) {
+        if (setup.size() == 0) {
+            return "";
+        }
+        var nodes = new StringBuilder();
+        for (int i = 0; i < setup.size(); i++) {
+            var name = "turtle" + (i + 1);
+            var state = i < setup.nodes() ? "running" : "stopped";
+            nodes.append("""
+                    <g transform="translate(%d 34)" class="%s"><circle r="31"/>
+                    <text y="5">%s</text><text y="50">%2$s</text></g>
+                    """.formatted(
+                            i * NODE_WIDTH + NODE_WIDTH / 2,
+                            setup.leader().equals(Optional.of(name)) ? "leader" : state,
+                            name));
+        }
+        return wrap(
+                "<svg width=\"%d\" height=\"92\">%s</svg>".formatted(setup.size() * NODE_WIDTH, nodes),
+                "The nodes with which the lesson's lab is created.");
+    }
+
+    /** Empty logs, into which the participant copies the stage. */
+    static String drawEmptyLogs(int nodes) {
+        var rows = Collections.nCopies(nodes, ",,,,,").toArray(String[]::new);
+        return wrap(drawLogs("", rows), "Note each entry with its term as you go, and underline what is committed.");
+    }
+
+    /** The figure of a built-in lesson's summary; empty if it has none. */
+    static String drawSummary(String lesson) {
+        return switch (lesson) {
+            case "earlier-term" ->
+                wrap(
+                        drawLogs(
+                                        "report is on a majority, but not committed",
+                                        "2 report,4 no-op",
+                                        "2 report,",
+                                        "3 no-op,")
+                                + drawLogs(
+                                        "If turtle1 crashes now, turtle3 can win and overwrite it",
+                                        "2 report,4 no-op",
+                                        "3 no-op,5 no-op",
+                                        "3 no-op,5 no-op")
+                                + drawLogs(
+                                        "Once an entry of term 4 is on a majority, turtle3 cannot win",
+                                        "2 report,4 no-op",
+                                        "2 report,4 no-op",
+                                        "3 no-op,"),
+                        "Figure 8 of the Raft paper, with three nodes. Each entry shows its term.");
+            case "lost-write" ->
+                wrap(
+                        drawLogs("turtle1 commits order, and acknowledges it", "2 order", "2 order", "")
+                                + drawLogs(
+                                        "Without the restriction, turtle3 wins and overwrites it",
+                                        "2 order",
+                                        "3 no-op",
+                                        "3 no-op"),
+                        "An acknowledged write is lost. Each entry shows its term.");
+            default -> "";
+        };
+    }
+
+    /** Each row has the entries of one node, separated by commas. */
+    private static String drawLogs(String caption, String... rows) {
+        var table = new StringBuilder("<table><caption>" + caption + "</caption>");
+        for (int i = 0; i < rows.length; i++) {
+            table.append("<tr><th>turtle%d<td>%s".formatted(i + 1, rows[i].replace(",", "<td>")));
+        }
+        return table + "</table>";
+    }
+
+    private static String wrap(String content, String caption) {
+        return "<figure>%s<figcaption>%s</figcaption></figure>".formatted(content, caption);
+    }
+}
