@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import turtlelab.common.host.HostFiles;
 import turtlelab.drivers.exec.LabException;
 
 /** The file that a report is written to. It never replaces another file. */
@@ -24,9 +25,10 @@ public record ReportFile(Path path) {
             throw LabException.invalid("%s exists: remove it, or name another file".formatted(file));
         }
         var parent = file.toAbsolutePath().resolveSibling("");
-        if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
-            throw LabException.invalid(
-                    "cannot write to %s: name another file, as in --report /tmp/report.txt".formatted(parent));
+        // Files.isWritable evaluates the access rules of Windows itself, and can wrongly say no.
+        if (!Files.isDirectory(parent) || !parent.toFile().canWrite()) {
+            throw LabException.invalid("cannot write to %s: name another file, as in --report %s"
+                    .formatted(parent, HostFiles.shortTempFolder().resolve("report.txt")));
         }
         return new ReportFile(file.toAbsolutePath().normalize());
     }

@@ -38,8 +38,10 @@ final class NodeProcessCache {
         }
         processes = now;
         version = state.edition();
+        // A node must be known before it connects to its peers, even where that costs a run of ps.
+        boolean mayStart = now.size() < lab.spec().nodes().size();
         nextRefresh = Deadline.in(
-                areLocal && HAS_PROC
+                areLocal && (HAS_PROC || mayStart)
                         ? Duration.ZERO
                         : lab.driver().requestTimeout().dividedBy(4),
                 lab.time());

@@ -102,8 +102,10 @@ final class FrameInterceptor implements RelayPump.Handler {
     }
 
     private synchronized void dispatch(ByteBuffer frame, boolean isMessage) throws IOException, InterruptedException {
+        // The first lookup is too slow for the queue's lock. With lsof it would also make the link's first message
+        // arrive after a step has ended, so the handshake or a ping takes that delay.
+        var _ = meter.link();
         if (isMessage) {
-            var _ = meter.link(); // the first lookup is too slow to run under the queue's lock
             holdQueue.enqueue(meter, scanner.header(), frame, sink.faults().cut());
         } else {
             sink.forward(frame);

@@ -2,6 +2,7 @@ package turtlelab.labctl.fault.relay;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.SocketChannel;
@@ -47,7 +48,7 @@ final class RelayConnection {
             node.socket().setTcpNoDelay(true);
             if (HostSystem.current() == HostSystem.MAC && target.getAddress().isLoopbackAddress()) {
                 // Peer certificates name 127.0.0.1. macOS would connect from the target's own alias.
-                node.bind(new InetSocketAddress("127.0.0.1", 0));
+                node.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             }
             node.socket().connect(target, CONNECT_TIMEOUT_MILLIS);
             var pump = new RelayPump(client, node, this::link, faultTable);

@@ -34,6 +34,7 @@ class FrameInterceptorTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+    private final AtomicLong lookups = new AtomicLong();
     private volatile LinkFaults faults = LinkFaults.NONE;
     private LabClock clock;
     private MessageHoldQueue holdQueue;
@@ -68,7 +69,12 @@ class FrameInterceptorTest {
                 return faults;
             }
         };
-        interceptor = new FrameInterceptor(outlet, () -> LINK, holdQueue);
+        interceptor = new FrameInterceptor(outlet, this::lookUpLink, holdQueue);
+    }
+
+    private RelayLink lookUpLink() {
+        lookups.incrementAndGet();
+        return LINK;
     }
 
     @AfterEach
@@ -240,5 +246,12 @@ class FrameInterceptorTest {
                     .hasSize(1002);
             awaitArrived(MAGIC);
         }
+    }
+
+    @Test
+    void theSenderIsLookedUpBeforeItsFirstMessageIsHeld() throws Exception {
+        set(ClockSpeed.HAND);
+        send(MAGIC, PING);
+        assertThat(lookups).hasPositiveValue();
     }
 }
