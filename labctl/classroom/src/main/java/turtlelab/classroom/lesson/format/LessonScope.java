@@ -39,7 +39,7 @@ public record LessonScope(Predicate<String> isAddress, String scratch, String ce
     }
 
     public void checkCertificate(String path) {
-        if (!path.isEmpty() && !isBelow(certs, path)) {
+        if (!isBelow(certs, path)) {
             checkFile(path);
         }
     }
