@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Tests that only the package {@code common.host} depends on the kind of host. It reads the sources, for their strings. */
+/** Tests that only the package {@code common.host} depends on the kind of host. */
 class HostRulesTest {
     private static final List<String> MODULES = List.of(
             "common",

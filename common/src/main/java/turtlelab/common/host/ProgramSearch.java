@@ -90,8 +90,7 @@ public record ProgramSearch(List<Path> folders, HostSystem system) {
                 : List.of(Path.of("/bin"));
         return find("sh")
                 .or(() -> new ProgramSearch(fallback, system).find("sh"))
-                .orElseThrow(
-                        () -> new FileNotFoundException(
-                                "commands need the program sh: install Git for Windows (`winget install Git.Git`), which has one"));
+                .orElseThrow(() -> new FileNotFoundException("commands need the program sh:"
+                        + " install Git for Windows (`winget install Git.Git`), which has one"));
     }
 }

@@ -73,7 +73,7 @@ final class SelectionOptions {
 
     private static Path existing(Path folder, Path given) {
         var file = folder.resolve(given).normalize();
-        if (!Files.isReadable(file)) {
+        if (!file.toFile().canRead()) {
             throw OptionValues.invalid(given + " does not exist, or cannot be read");
         }
         return file;

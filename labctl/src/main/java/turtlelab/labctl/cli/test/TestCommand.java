@@ -184,6 +184,9 @@ public final class TestCommand implements Callable<Integer> {
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
     private int runInTestRunner() throws IOException {
+        if (System.getProperty("java.class.path", "").endsWith("turtlelab-test.jar")) { // it would call itself
+            throw OptionValues.invalid("turtlelab-test.jar is damaged: build or install it again");
+        }
         var launcher = ProgramLocator.testRunner()
                 .orElseThrow(() -> OptionValues.invalid(
                         "`labctl test` needs the package turtlelab-test, which has Cucumber and Serenity: install it"));

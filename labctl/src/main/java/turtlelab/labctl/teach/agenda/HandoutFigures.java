@@ -41,35 +41,26 @@ final class HandoutFigures {
     /** The figure of a built-in lesson's summary; empty if it has none. */
     static String drawSummary(String lesson) {
         return switch (lesson) {
-            case "earlier-term" ->
-                wrap(
-                        drawLogs(
-                                        "report is on a majority, but not committed",
-                                        "2 report,4 no-op",
-                                        "2 report,",
-                                        "3 no-op,")
-                                + drawLogs(
-                                        "If turtle1 crashes now, turtle3 can win and overwrite it",
-                                        "2 report,4 no-op",
-                                        "3 no-op,5 no-op",
-                                        "3 no-op,5 no-op")
-                                + drawLogs(
-                                        "Once an entry of term 4 is on a majority, turtle3 cannot win",
-                                        "2 report,4 no-op",
-                                        "2 report,4 no-op",
-                                        "3 no-op,"),
-                        "Figure 8 of the Raft paper, with three nodes. Each entry shows its term.");
-            case "lost-write" ->
-                wrap(
-                        drawLogs("turtle1 commits order, and acknowledges it", "2 order", "2 order", "")
-                                + drawLogs(
-                                        "Without the restriction, turtle3 wins and overwrites it",
-                                        "2 order",
-                                        "3 no-op",
-                                        "3 no-op"),
-                        "An acknowledged write is lost. Each entry shows its term.");
+            case "earlier-term" -> drawFigure8();
+            case "lost-write" -> drawLostWrite();
             default -> "";
         };
+    }
+
+    private static String drawFigure8() {
+        var leader = "2 report,4 no-op";
+        var rival = "3 no-op,";
+        var overwritten = "3 no-op,5 no-op";
+        var logs = drawLogs("report is on a majority, but not committed", leader, "2 report,", rival)
+                + drawLogs("If turtle1 crashes now, turtle3 can win and overwrite it", leader, overwritten, overwritten)
+                + drawLogs("Once an entry of term 4 is on a majority, turtle3 cannot win", leader, leader, rival);
+        return wrap(logs, "Figure 8 of the Raft paper, with three nodes. Each entry shows its term.");
+    }
+
+    private static String drawLostWrite() {
+        var logs = drawLogs("turtle1 commits order, and acknowledges it", "2 order", "2 order", "")
+                + drawLogs("Without the restriction, turtle3 wins and overwrites it", "2 order", "3 no-op", "3 no-op");
+        return wrap(logs, "An acknowledged write is lost. Each entry shows its term.");
     }
 
     /** Each row has the entries of one node, separated by commas. */

@@ -9,7 +9,7 @@ import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.Clock;
 import turtlelab.labctl.teach.command.ParsedCommand;
 
-/** The command box's grep. It runs in a server that others share, so it uses RE2, which never backtracks, and a time budget. */
+/** The command box's grep. In a shared server it needs RE2, which never backtracks, and a time budget. */
 final class GrepFilter implements LineSink {
     private static final int MAX_PATTERN_LENGTH = 200;
     private static final int MAX_REPETITIONS = 100;
