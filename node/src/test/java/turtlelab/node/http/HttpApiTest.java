@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.host.ProcFs;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.Command;
 
@@ -149,7 +150,9 @@ class HttpApiTest {
                         "grpc_server_handled_total{grpc_code=\"InvalidArgument\","
                                 + "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\","
                                 + "grpc_type=\"unary\"} 1\n");
-        assertThat(page).containsPattern("process_resident_memory_bytes [1-9]");
+        if (ProcFs.exists()) { // only Linux reveals it
+            assertThat(page).containsPattern("process_resident_memory_bytes [1-9]");
+        }
         port.replica().loseLeader();
         assertThat(get("/metrics").body()).contains("etcd_server_has_leader 0\n");
     }

@@ -38,7 +38,6 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case DISK_FULL -> line("fault add disk-full", turtled(params));
             case HEAL -> line("fault heal", params.getFirst());
             case HEAL_ALL -> line("fault heal --all");
-            case ADD -> line("add");
             case REMOVE -> line("ctl --endpoints", leaderUrl(), "member", "remove", id(params));
             case LEAD -> line("ctl --endpoints", leaderUrl(), "move-leader", id(params));
             case PUT -> call("put", params);
@@ -50,7 +49,6 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case TIME_TENTH -> line("time 0.1x");
             case TIME_HUNDREDTH -> line("time 0.01x");
             case TIME_HAND -> line("time manual");
-            case TIME_NEXT -> line("time next");
             case LET_GO -> line("time deliver", params.getFirst());
             case LOSE -> line("time drop", params.getFirst());
             case DELIVER_ALL -> line("time deliver --all");
@@ -62,7 +60,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case LESSON_ANSWER -> line("lesson answer --", params.getFirst());
             case LESSON_PREDICT -> line("lesson predict", params.getFirst());
             case LESSON_CHECK, LESSON_HINT, LESSON_SOLVE -> lineNamedBy(action);
-            case LESSON_RESET, LESSON_NEXT, INCIDENT_HINT, INCIDENT_FINISH -> lineNamedBy(action);
+            case LESSON_RESET, LESSON_NEXT, INCIDENT_HINT, INCIDENT_FINISH, TIME_NEXT, ADD -> lineNamedBy(action);
             case ACCEPT_OFFER -> line(params.getFirst());
             case INCIDENT_START -> line("incident start", params.getFirst());
             case INCIDENT_START_ETCD -> line("incident start --engine etcd", params.getFirst());
