@@ -36,7 +36,8 @@ public final class LabctlAotTraining {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String STUB_LAB = """
             ports: {client: %d, peer: %d}
-            nodes: [{name: turtle1, local: 127.0.0.1, vm: 127.0.0.1}]
+            nodes:
+              - {name: turtle1, local: 127.0.0.1, vm: 127.0.0.1}
             """;
 
     private final Labctl labctl;

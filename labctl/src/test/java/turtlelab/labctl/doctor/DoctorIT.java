@@ -67,6 +67,6 @@ class DoctorIT {
         assertThat(findings)
                 .filteredOn(Diagnostic::isProblem)
                 .singleElement()
-                .satisfies(it -> assertThat(it.fix()).contains("labctl tools install etcd"));
+                .satisfies(it -> assertThat(it.fix()).contains("--engine etcd@3.5"));
     }
 }
