@@ -65,6 +65,17 @@ class LauncherAotIT {
         assertThat(second.out()).contains(USES_CACHE);
     }
 
+    /** An installed JDK keeps the times of its archive, so it can be older than the cache. */
+    @Test
+    void theCacheOfAnotherJdkIsIgnoredUntilItIsTrainedAgain() throws IOException {
+        assertThat(launch("wait").out()).contains(USES_CACHE);
+
+        Files.setLastModifiedTime(root.resolve("jdk/bin/java"), FileTime.fromMillis(1_100_000_000_000L));
+
+        assertThat(launch("").out()).contains("Main").doesNotContain(USES_CACHE);
+        assertThat(launch("wait").out()).contains(USES_CACHE);
+    }
+
     @Test
     void theCacheOfAJarThatWasReplacedMeanwhileIsThrownAway() throws IOException {
         trainingDoes("touch node/target/launch/turtled.jar");
