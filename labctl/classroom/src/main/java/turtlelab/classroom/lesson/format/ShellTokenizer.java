@@ -124,7 +124,8 @@ public final class ShellTokenizer {
             case '$' -> !isTyped || beginsExpansion();
             case '(', ')' -> isTyped;
             case '~' -> isTyped && word.isEmpty();
-            case '*', '?', '[' -> isTyped && word.indexOf("://") < 0; // no file matches a URL
+            case '*', '[' -> isTyped && word.indexOf("://") < 0; // no file matches a URL
+            case '?' -> isTyped && word.isEmpty(); // after a word it is a question mark, or a URL's query
             default -> isTyped && CURLY_QUOTES.indexOf(next) >= 0;
         };
     }
