@@ -168,7 +168,8 @@ public final class V2ClusterClient {
         if (endpoints().stream().anyMatch(it -> it.endsWith(":2380"))) {
             return "\nhint: 2380 is the peer port; clients use 2379";
         }
-        return reply.status() == 404
+        boolean hasPath = endpoints().stream().anyMatch(it -> it.matches(".*[^/:]/[^/].*"));
+        return reply.status() == 404 && !hasPath
                 ? "\nhint: the v2 API is off, and etcd 3.6 has none: use v3, such as `endpoint health`, `put` and `get`"
                 : "";
     }
