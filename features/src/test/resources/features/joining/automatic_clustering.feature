@@ -6,7 +6,7 @@ Feature: Hosts make a cluster of themselves
 
   Rule: As many hosts as wanted are members, and the others wait
 
-    Scenario: Four terminals, as in the post
+    Scenario: Four hosts are started in four terminals
       Given 4 hosts that volunteer for a cluster of 3
       Then within 60 seconds h1, h2 and h3 are members
       And h4 waits as a volunteer

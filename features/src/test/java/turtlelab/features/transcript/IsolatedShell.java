@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import turtlelab.common.base.TestTimeouts;
 
 /**
- * A shell in an unprivileged network namespace that has all addresses of the seeds. Closing it, or
+ * A shell in an unprivileged network namespace that has all addresses of the walkthroughs. Closing it, or
  * a command timeout, kills everything started in it.
  */
 final class IsolatedShell implements AutoCloseable {

@@ -1,4 +1,4 @@
-/** Tests that replay the seeds' walkthroughs and the manual in an isolated network namespace. */
+/** Tests that replay walkthroughs of cluster setup and the manual in an isolated network namespace. */
 @NullMarked
 package turtlelab.features.transcript;
 

@@ -14,7 +14,7 @@ import turtlelab.node.base.TimeSource;
 
 /**
  * A {@code turtled} whose wall clock is read from a file, in Unix seconds; the IDs of added members
- * derive from it. Used to replay the seeds' transcripts.
+ * derive from it. Used to replay the walkthroughs' transcripts.
  */
 public final class ClockedNode {
 

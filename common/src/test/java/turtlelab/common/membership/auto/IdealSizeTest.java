@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** G11, G18, G19: which key sets the size, and which values are invalid. */
+/** Tests of which key sets the size, and which values are invalid. */
 class IdealSizeTest {
     private static StoredKey key(String key, String value, long revision) {
         return new StoredKey(key, value, revision, revision);

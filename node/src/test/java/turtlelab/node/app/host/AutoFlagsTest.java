@@ -16,7 +16,7 @@ import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.FlagSettings;
 
-/** mgmt's flags and variables, G1 to G9. */
+/** Tests of the flags and variables that turtled shares with mgmt. */
 class AutoFlagsTest {
     private static NodeConfig config(Map<String, String> environment, String... args) throws ConfigException {
         var line = FlagParser.parse(List.of(args)).values();
@@ -28,7 +28,7 @@ class AutoFlagsTest {
     }
 
     @Test
-    void theFourTerminalsOfThePostAreRead() throws Exception {
+    void theCommandLinesOfFourHostsAreRead() throws Exception {
         var first = host("--hostname", "h1", "--ideal-cluster-size", "3");
         assertThat(first.name()).isEqualTo("h1");
         assertThat(first.seeds()).isEmpty();

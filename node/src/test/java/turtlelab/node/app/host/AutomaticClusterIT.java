@@ -77,7 +77,7 @@ class AutomaticClusterIT {
         }
     }
 
-    /** G11, G18: as the post's users type it; an invalid size is reported and changes nothing. */
+    /** The size is set with etcdctl; an invalid size is reported and changes nothing. */
     @Test
     @NeedsProgram("etcdctl")
     void theSizeIsPutByTheRealEtcdctl() throws Exception {
@@ -154,7 +154,6 @@ class AutomaticClusterIT {
         }
     }
 
-    /** G7, G8, G10. */
     @Test
     void aHostWithATakenNameOrAddressExitsAndAClientNeverServes() throws Exception {
         try (var fixture = new TestHostCluster(folder)) {
@@ -306,7 +305,7 @@ class AutomaticClusterIT {
             var back = fixture.process(1, SHORT_LEASE);
             eventually("h1 volunteers", () -> clusterProbe.offers("h1"));
             assertThat(clusterProbe.voters()).containsExactly("h2", "h3", "h4");
-            back.kill(); // G16: while it waits
+            back.kill(); // while it waits
             eventually("h1 is gone", () -> !clusterProbe.offers("h1"));
             assertThat(clusterProbe.voters()).containsExactly("h2", "h3", "h4");
         }

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.LongTags;
 
-/** A test that reproduces the second seed's last listing, with Debian's etcdctl and ours. */
+/** A test that reproduces the member IDs of a five-node etcd cluster, with Debian's etcdctl and ours. */
 @Tag(LongTags.EXTENDED)
-class SeedIdentitiesIT {
+class WalkthroughMemberIdsIT {
 
     @TempDir
     Path folder;
@@ -22,7 +22,7 @@ class SeedIdentitiesIT {
     }
 
     @Test
-    void membersAddedAtThePostsTimestampsGetItsMemberIds() throws IOException {
+    void membersAddedAtKnownTimesGetTheIdsThatEtcdGaveThem() throws IOException {
         TranscriptRunner.clocked(folder, List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS))
                 .run("", "identities.transcript");
     }

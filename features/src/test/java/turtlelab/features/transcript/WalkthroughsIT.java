@@ -16,10 +16,10 @@ import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.labctl.lab.Engine;
 
 /**
- * Tests that replay the seeds' walkthroughs verbatim, on their addresses and so with their member
+ * Tests that replay walkthroughs of manual cluster setup, on fixed addresses and so with fixed member
  * IDs: on turtled or real etcd, with Debian's etcdctl and ours.
  */
-class SeedTranscriptsIT {
+class WalkthroughsIT {
 
     private static final String TO_TWO = "grow_to_two.transcript";
     private static final String TO_FIVE = "grow_to_five.transcript";
