@@ -73,7 +73,7 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
     }
 
     /**
-     * The own URLs of a named client, in the same order. A fault can affect them alone: {@code
+     * The separate URLs of a named client, in the same order. A fault can affect them alone: {@code
      * inject("isolate app")}.
      *
      * @param client lower-case letters, digits and dashes

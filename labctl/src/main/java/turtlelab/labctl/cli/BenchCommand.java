@@ -53,7 +53,7 @@ final class BenchCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             defaultValue = "turtled,etcd",
-            description = "Engines to measure; ratios are to the last (${DEFAULT-VALUE}).")
+            description = "Engines to measure; ratios are to the last (default: ${DEFAULT-VALUE}).")
     private List<Engine> engines = List.of();
 
     @Option(
@@ -61,7 +61,7 @@ final class BenchCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             defaultValue = "c1,tiered",
-            description = "JIT settings with which turtled is measured (${DEFAULT-VALUE}).")
+            description = "JIT settings with which turtled is measured (default: ${DEFAULT-VALUE}).")
     private List<JitSetting> jits = List.of();
 
     @Option(
@@ -75,14 +75,15 @@ final class BenchCommand implements Callable<Integer> {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How often each load runs (${DEFAULT-VALUE}).")
+            description = "How often each load runs (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How long each load runs, except with --cold, --idle and --commands (${DEFAULT-VALUE}).")
+            description = "How long each load runs, except with --cold, --idle and --commands"
+                    + " (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
@@ -103,7 +104,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "256m",
-            description = "Java heap of each turtled (${DEFAULT-VALUE}).")
+            description = "Java heap of each turtled (default: ${DEFAULT-VALUE}).")
     private String heap = "";
 
     @Option(names = "--cold", description = "Measure the first minute of fresh clusters, and their CPU time.")

@@ -43,8 +43,8 @@ import turtlelab.labctl.provider.LabProvider;
             "Without --endpoints or ETCDCTL_ENDPOINTS it connects to the current lab,"
                     + " and refuses if another program answers there.",
             "In a TLS lab it presents root's certificate, unless another is given.",
-            "`snapshot save` then uses its leader.",
-            "A flag overrides its variable, and a seat overrides ETCDCTL_ENDPOINTS.",
+            "On a lab, `snapshot save` reads from the leader.",
+            "A flag overrides its ETCDCTL_ variable, and --seat or LAB_SEAT" + " overrides ETCDCTL_ENDPOINTS.",
             "Timeouts are longer while `labctl time` slows the lab.",
             "`member add` consults the quorum guard first, since a new voter counts before it runs:"
                     + " it exits with 2 (1 for the v2 command) if the new member could cause quorum loss."

@@ -57,8 +57,6 @@ import turtlelab.labctl.teach.command.CommandInterpreter;
 public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     private static final String NAME_SERVER = "TURTLE_DNS_SERVER";
-    private static final int HELP_WIDTH = 80;
-    private static final int MIN_WIDTH = 55; // picocli's minimum
 
     private final CliSession session;
 
@@ -264,12 +262,12 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         var streams = session.streams();
         line.setOut(PrintStreamWriter.on(streams.out()));
         line.setErr(PrintStreamWriter.on(streams.err()));
-        line.setUsageHelpWidth(Math.max(MIN_WIDTH, HELP_WIDTH - invokedName().extraWidth()));
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
                 session.terminal().colours() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
 
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> LabctlCommands.listByTask());
+        new HelpLayout(session.terminal().proseWidth() - invokedName().extraWidth()).applyTo(line);
         session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
         line.setExpandAtFiles(isTopLevel); // a page or a lesson must not read files that way
         line.setExecutionStrategy(this::runAndRegister);

@@ -3,7 +3,6 @@ package turtlelab.labctl.cli;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import turtlelab.labctl.cli.auto.AutoCommand;
@@ -120,19 +119,14 @@ final class LabctlCommands {
     }
 
     /** The command list of {@code labctl help}, grouped by task. */
-    static String listByTask(CommandLine.Help help) {
+    static String listByTask() {
         var text = new StringBuilder();
         for (var group : GROUPS) {
             text.append("%n%s:%n".formatted(group.title()));
             for (var command : group.commands()) {
                 var header = Objects.requireNonNull(command.getAnnotation(Command.class))
                         .header()[0];
-                var row = CommandLine.Help.TextTable.forColumnWidths(
-                        help.colorScheme(),
-                        15,
-                        help.commandSpec().usageMessage().width() - 15);
-                row.addRowValues("  " + name(command), header.replace("%n", ""));
-                text.append(row);
+                text.append("  %-11s  %s%n".formatted(name(command), header.replace("%n", "")));
             }
         }
         return text.toString();

@@ -11,7 +11,9 @@ final class LegacySpellings {
             "check",
             Map.of("--sin", "--inject-anomaly"),
             "compare",
-            Map.of("--hesitate", "--start-delay", "--apart", "--stagger"));
+            Map.of("--hesitate", "--start-delay", "--apart", "--stagger"),
+            "room",
+            Map.of("--teacher-may-reset", "--trainer-may-reset"));
     private static final Map<String, String> ANOMALIES = Map.of(
             "ghost-write",
             "failed-write-applied",

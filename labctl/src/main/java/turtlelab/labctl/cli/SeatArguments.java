@@ -74,7 +74,7 @@ record SeatArguments(CliSession session, List<String> args) {
                 .converters(_ -> {
                     throw new CommandLine.TypeConversionException("name one seat");
                 })
-                .description("One of several labs on this machine, 1 to 99; or set LAB_SEAT.")
+                .description("Select one of several labs on this machine by its number, 1 to 99; or set LAB_SEAT.")
                 .build();
     }
 

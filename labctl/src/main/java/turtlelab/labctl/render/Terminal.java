@@ -38,6 +38,11 @@ public record Terminal(boolean live, boolean colours, int width) {
         return streams.areInheritable() && HostTerminal.isTerminal(HostTerminal.STDOUT);
     }
 
+    /** The width at which to wrap running text: the terminal's, or 80 columns for a pipe. */
+    public int proseWidth() {
+        return width == UNLIMITED_WIDTH ? DEFAULT_WIDTH : width;
+    }
+
     /** The progress display that suits this terminal. */
     public ProgressReporter progress(StdStreams streams) {
         return live ? new LiveProgress(streams.err(), width) : new PlainProgress(streams.err());

@@ -16,9 +16,9 @@ class NodeConfTest {
     private final NodeConf conf =
             NodeConf.of(lab, driver, lab.node("turtle1"), BootstrapConfig.newCluster(lab, driver));
 
-    /** The listing of the first seed document, on other addresses. */
+    /** The nine settings that a static etcd cluster needs. */
     @Test
-    void turtle1HasTheNineLinesOfTheSeedInItsOrder() {
+    void turtle1HasNineSettingsInTheUsualOrder() {
         assertThat(conf.render()).isEqualTo("""
                         ETCD_DATA_DIR="/var/lib/etcd/default.etcd"
                         ETCD_LISTEN_PEER_URLS="http://127.0.0.12:2380"
@@ -33,9 +33,9 @@ class NodeConfTest {
                         """);
     }
 
-    /** The project's own lab, on machines: the seed's addresses, but the daemon's own data dir. */
+    /** The project's own lab, on machines: the addresses from 10.0.0.2, and the daemon's own data dir. */
     @Test
-    void onMachinesTurtle1HasTheAddressesOfTheSeed() {
+    void onMachinesTurtle1HasTheDocumentedAddresses() {
         var own = LabFile.read(ProgramLocator.home().orElseThrow().resolve(LabFile.NAME));
         var machines = Drivers.open("vagrant", Path.of("target"));
         var rendered = NodeConf.of(own, machines, own.node("turtle1"), BootstrapConfig.newCluster(own, machines))

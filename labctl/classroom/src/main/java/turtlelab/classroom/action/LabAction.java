@@ -71,7 +71,7 @@ public record LabAction(Type verb, List<String> words) {
         /** Begins the step with this number. */
         LESSON_RETRY(ArgType.NUMBER),
         LESSON_NEXT,
-        /** Takes the words of the teacher's offer. */
+        /** Takes the words of the trainer's offer. */
         ACCEPT_OFFER(ArgType.OFFER),
         INCIDENT_START(ArgType.NAME),
         INCIDENT_START_ETCD(ArgType.NAME),

@@ -148,7 +148,7 @@ public sealed interface LabEvent {
      * @param unmet the first unmet condition; empty when the step is done
      * @param hints the hints requested so far
      * @param why the lesson's takeaway, once it is finished
-     * @param notice the teacher's message
+     * @param notice the trainer's message
      * @param html the HTML of each Markdown text in this event, by that text
      */
     @JsonTypeName("lesson")

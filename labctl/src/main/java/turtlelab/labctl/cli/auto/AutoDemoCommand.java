@@ -21,9 +21,10 @@ import turtlelab.labctl.render.ExitCodes;
         name = "demo",
         header = "Run an automatic cluster of four hosts in one terminal.",
         description = {
-            "Starts local hosts on the post's ports (2379 and up), waits for the cluster, grows and shrinks it,"
-                    + " shows the decision history, and stops every process it started. Each command is printed so"
-                    + " that you can repeat it. Nothing is left behind, except logs after a failure."
+            "Starts local hosts on ports 2379 and up, waits for the cluster, grows and shrinks it,"
+                    + " shows the decision history, and stops every process it started."
+                    + " Each command is printed so that you can repeat it. Nothing is left behind,"
+                    + " except logs after a failure."
         },
         footer = {"%nExamples:", "  labctl auto demo", "  labctl auto demo --hosts 5 --stay"})
 final class AutoDemoCommand implements Callable<Integer> {

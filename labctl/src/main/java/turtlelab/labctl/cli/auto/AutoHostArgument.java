@@ -7,7 +7,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 
 /** An argument that names a host of the cluster. */
 final class AutoHostArgument {
-    @Parameters(paramLabel = "HOST", description = "Its name, as `labctl auto status` shows it.")
+    @Parameters(paramLabel = "HOST", description = "The host's name, as `labctl auto status` shows it.")
     private String name = "";
 
     /** The name, checked against the known hosts, since a typo would be accepted silently. */

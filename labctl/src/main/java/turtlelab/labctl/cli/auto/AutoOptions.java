@@ -9,7 +9,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 
 /** The options that select the cluster and the output format. */
 final class AutoOptions {
-    /** The client URL of the first host in the blog post's example. */
+    /** The client URL of a first host that was started with the default flags. */
     private static final String FIRST_HOST = "http://%s:2379";
 
     @Mixin

@@ -21,7 +21,7 @@ final class CertsEnvCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "USER", description = "The user whose certificate to use (root).")
+    @Parameters(arity = "0..1", paramLabel = "USER", description = "The user whose certificate to use (default: root).")
     private String user = "root";
 
     @Override

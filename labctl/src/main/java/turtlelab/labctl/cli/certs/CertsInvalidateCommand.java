@@ -16,7 +16,7 @@ import turtlelab.labctl.lab.LabCertificates;
 @Command(
         name = "invalidate",
         header = "Replace a valid certificate with an invalid one.",
-        description = "`labctl doctor` finds it, `labctl certs renew` fixes it.",
+        description = "`labctl doctor` finds the flaw, and `labctl certs renew` repairs it.",
         footer = {
             "%nExamples:",
             "  labctl certs invalidate turtle2",
@@ -29,7 +29,7 @@ final class CertsInvalidateCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "NAME", description = CertsCommand.NAMES)
     private List<String> names = List.of();
 
-    @Option(names = "--as", paramLabel = "FLAW", description = "${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+    @Option(names = "--as", paramLabel = "FLAW", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private CertDefect defect = CertDefect.EXPIRED;
 
     @Override

@@ -13,7 +13,7 @@ import turtlelab.labctl.lab.LabCertificates;
 @Command(
         name = "renew",
         header = "Reissue certificates; no node has to restart.",
-        description = "Without names: all that were not revoked.",
+        description = "Without a name, it renews all certificates that were not revoked.",
         footer = {"%nExamples:", "  labctl certs renew", "  labctl certs renew turtle2 --days 30"})
 final class CertsRenewCommand implements Callable<Integer> {
     @Mixin

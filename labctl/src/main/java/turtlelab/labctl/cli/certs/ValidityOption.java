@@ -9,7 +9,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 final class ValidityOption {
     private static final int MAX_DAYS = 3650;
 
-    @Option(names = "--days", paramLabel = "N", description = "Validity period in days (${DEFAULT-VALUE}).")
+    @Option(names = "--days", paramLabel = "N", description = "Validity period in days (default: ${DEFAULT-VALUE}).")
     private long days = LabCa.DEFAULT_VALIDITY.toDays();
 
     Duration duration() {

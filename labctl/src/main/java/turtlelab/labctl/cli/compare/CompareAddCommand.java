@@ -29,7 +29,7 @@ final class CompareAddCommand implements Callable<Integer> {
             names = "--start-delay",
             paramLabel = "DURATION",
             defaultValue = "2s",
-            description = "Delay between adding the member and starting it (${DEFAULT-VALUE}).")
+            description = "Delay between adding the member and starting it (default: ${DEFAULT-VALUE}).")
     private String startDelay = "";
 
     @Override

@@ -21,14 +21,14 @@ final class CompareOptions {
             names = "--engine",
             paramLabel = "NAME",
             defaultValue = "turtled",
-            description = "What the nodes run: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+            description = "What the nodes run: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Engine engine = Engine.TURTLED;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "256m",
-            description = "Java heap of each turtled (${DEFAULT-VALUE}).")
+            description = "Java heap of each turtled (default: ${DEFAULT-VALUE}).")
     private String heap = "";
 
     @Option(names = "--json", description = "Print JSON.")

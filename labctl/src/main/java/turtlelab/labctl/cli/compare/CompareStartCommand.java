@@ -29,14 +29,14 @@ final class CompareStartCommand implements Callable<Integer> {
             names = "--stagger",
             paramLabel = "DURATION",
             defaultValue = "2s",
-            description = "Delay between node starts (${DEFAULT-VALUE}).")
+            description = "Delay between node starts (default: ${DEFAULT-VALUE}).")
     private String stagger = "";
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "3, 5 or 7 nodes (${DEFAULT-VALUE}).")
+            description = "3, 5 or 7 nodes (default: ${DEFAULT-VALUE}).")
     private int nodes = 3;
 
     @Override

@@ -28,7 +28,7 @@ final class DnsAddCommand implements Callable<Integer> {
     @Mixin
     private final DnsNodeOptions node = new DnsNodeOptions();
 
-    @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its address.")
+    @Parameters(index = "1", paramLabel = "ADDRESS", description = "The node's IP address.")
     private String address = "";
 
     @Override

@@ -18,14 +18,14 @@ final class DnsNodeOptions {
             names = "--client-port",
             paramLabel = "PORT",
             defaultValue = "2379",
-            description = "Its client port (default: ${DEFAULT-VALUE}).")
+            description = "The node's client port (default: ${DEFAULT-VALUE}).")
     private int clientPort = 2379;
 
     @Option(
             names = "--peer-port",
             paramLabel = "PORT",
             defaultValue = "2380",
-            description = "Its peer port (default: ${DEFAULT-VALUE}).")
+            description = "The node's peer port (default: ${DEFAULT-VALUE}).")
     private int peerPort = 2380;
 
     @Option(names = "--ssl", description = "Publish _etcd-server-ssl and _etcd-client-ssl, for a cluster with TLS.")

@@ -15,7 +15,7 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "records",
         header = "Print all address and service records of the domain.",
-        description = "One per line, as in a zone file.",
+        description = "Prints one record per line, as in a zone file.",
         footer = {"%nExample:", "  labctl dns records --domain lab.test"})
 final class DnsRecordsCommand implements Callable<Integer> {
 

@@ -35,9 +35,11 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "check",
         header = "Run a workload and check linearizability and other guarantees.",
-        description = "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees were kept,"
-                + " 7 if one was violated, 8 if the result is inconclusive (nothing proved)."
-                + " The workloads compaction and rewrite, and so `all`, delete the old revisions of all keys.",
+        description = "Writes the history, and an HTML report beside it."
+                + " Exits with 0 if all guarantees were kept, 7 if one was violated,"
+                + " 8 if the result is inconclusive (nothing proved)."
+                + " The workloads compaction and rewrite, which `all` includes,"
+                + " delete the old revisions of all keys.",
         footer = {
             "%nExamples:",
             "  labctl check --for 60s --faults random",

@@ -27,9 +27,9 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "add",
         header = "Inject a fault, in addition to the active ones.",
-        description = "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader, follower,"
-                + " followers, all, rest. Groups are separated by / or by a quoted |."
-                + " wipe, corrupt-wal, truncate-wal and remove-member cost a node its data.",
+        description = "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader,"
+                + " follower, followers, all, rest. Groups are separated by / or by a quoted |."
+                + " The kinds wipe, corrupt-wal, truncate-wal and remove-member cost a node its data.",
         modelTransformer = FaultAddCommand.NegativeAmounts.class,
         footer = {
             "%nExamples:",

@@ -21,10 +21,9 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "heal",
         header = "Heal faults, and bring their nodes back.",
-        description = "Killed nodes start and paused ones resume;"
-                + " a node whose files were damaged is wiped, and rejoins as a new member."
-                + " A single active fault needs no number."
-                + " A fault of an incident is healed only by its kind and node.",
+        description = "Killed nodes start and paused ones resume; a node whose files were damaged is wiped,"
+                + " and rejoins as a new member. A single active fault needs no number."
+                + " An incident's faults are hidden, so you must name their kind and node.",
         footer = {
             "%nExamples:",
             "  labctl fault heal 2",

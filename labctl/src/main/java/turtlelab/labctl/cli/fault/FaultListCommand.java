@@ -36,10 +36,10 @@ final class FaultListCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Option(names = "--kinds", description = "All kinds, and whether this lab supports them.")
+    @Option(names = "--kinds", description = "List all kinds of fault, and whether this lab supports them.")
     private boolean kinds;
 
-    @Option(names = "--scripts", description = "The scripts that come with labctl.")
+    @Option(names = "--scripts", description = "List the fault scripts that come with labctl.")
     private boolean scripts;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -8,7 +8,7 @@ import turtlelab.labctl.provider.LabProvider;
 /** {@code labctl kill}. */
 @Command(
         name = "kill",
-        header = "Kill daemons with SIGKILL, as in a process crash.",
+        header = "Kill nodes with SIGKILL, as in a process crash.",
         description = "The disk stays as it is; `labctl start NODE` or `labctl up` brings the node back.",
         footer = {"%nExamples:", "  labctl kill turtle2", "  labctl kill leader"})
 public final class KillCommand extends DaemonCommand {

@@ -8,8 +8,8 @@ import turtlelab.labctl.provider.LabProvider;
 /** {@code labctl pause}. */
 @Command(
         name = "pause",
-        header = "Pause daemons with SIGSTOP; their sockets stay open.",
-        description = "`labctl resume NODE` resumes them, unaware that time has passed.",
+        header = "Pause nodes with SIGSTOP; their sockets stay open.",
+        description = "After `labctl resume NODE` a node continues, unaware that it was paused.",
         footer = {"%nExamples:", "  labctl pause turtle2", "  labctl pause leader"})
 public final class PauseCommand extends DaemonCommand {
 

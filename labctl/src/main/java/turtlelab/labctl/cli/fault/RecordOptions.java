@@ -43,7 +43,8 @@ final class RecordOptions {
     @Option(
             names = "--faults",
             paramLabel = "SCRIPT",
-            description = "A script of faults: a file, `random`, or another of `labctl fault list --scripts`.")
+            description =
+                    "A script of faults: a file, `random`, or another name from `labctl" + " fault list --scripts`.")
     private String faults = "";
 
     @Option(

@@ -8,8 +8,8 @@ import turtlelab.labctl.provider.LabProvider;
 /** {@code labctl resume}. */
 @Command(
         name = "resume",
-        header = "Resume paused daemons with SIGCONT.",
-        description = "Daemons that are not paused are left alone.",
+        header = "Resume paused nodes with SIGCONT.",
+        description = "Nodes that are not paused are left alone.",
         footer = {"%nExamples:", "  labctl resume turtle2"})
 public final class ResumeCommand extends DaemonCommand {
 

@@ -21,7 +21,7 @@ final class IncidentFinishCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Option(names = "--give-up", description = "End it as it is, and reveal the cause.")
+    @Option(names = "--give-up", description = "End the incident without a repair, and reveal the cause.")
     private boolean giveUp;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -11,8 +11,8 @@ import turtlelab.labctl.render.ExitCodes;
 /** {@code labctl incident hint}. */
 @Command(
         name = "hint",
-        header = "Take the next hint, for " + IncidentScore.HINT_COST + " points.",
-        description = "The last one gives the fix. Reading them again is free.",
+        header = "Show the next hint, which costs " + IncidentScore.HINT_COST + " points.",
+        description = "The last hint gives the fix. Reading a hint again is free.",
         footer = {"%nExample:", "  labctl incident hint"})
 final class IncidentHintCommand implements Callable<Integer> {
     @Mixin

@@ -25,7 +25,10 @@ final class IncidentListCommand implements Callable<Integer> {
     @Mixin
     private final SessionMixin run = new SessionMixin();
 
-    @Parameters(arity = "0..1", paramLabel = "PACK", description = "A pack or a folder; else labctl's own incidents.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PACK",
+            description = "A pack or a folder of incidents (default: the built-in incidents).")
     private @Nullable Path pack;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -53,14 +53,14 @@ final class IncidentStartCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "A name of `labctl incident list`, a folder, or a pack.")
+            description = "A name from `labctl incident list`, a folder, or a pack.")
     private String name = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "WHICH",
-            description = "Which incident of the pack; else a random one, whose name is hidden.")
+            description = "The incident to start from the pack (default: a random one, whose name is hidden).")
     private @Nullable String member;
 
     @Option(names = "--random", description = "Pick one at random and hide its name (the default without NAME).")

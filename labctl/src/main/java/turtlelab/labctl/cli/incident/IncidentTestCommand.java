@@ -23,8 +23,10 @@ import turtlelab.labctl.teach.lesson.LessonTarget;
 @Command(
         name = "test",
         header = "Test that incidents can be set up and solved.",
-        description = "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must refuse,"
-                + " the solution must stay within par, and `finish` must accept. Exits with 7 when one fails.",
+        description = "Each incident runs in a temporary lab. Its symptom must appear,"
+                + " and `finish` must refuse before the solution and accept after it."
+                + " The solution may make no more changes than the incident's `par` allows."
+                + " Exits with 7 when one fails.",
         footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia ./my-incident"})
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";
@@ -32,10 +34,10 @@ final class IncidentTestCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Parameters(paramLabel = "NAME", description = "Names, folders or packs; all of labctl's when none is named.")
+    @Parameters(paramLabel = "NAME", description = "Names, folders or packs (default: all built-in ones).")
     private List<String> names = List.of();
 
-    @Option(names = "--verbose", description = "Print the commands and their output: spoilers.")
+    @Option(names = "--verbose", description = "Print the commands and their output, which reveals the solutions.")
     private boolean verbose;
 
     @Override

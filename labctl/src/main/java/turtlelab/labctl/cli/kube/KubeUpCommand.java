@@ -24,7 +24,9 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "up",
         header = "Start a kube-apiserver on the lab, and wait until it is ready.",
-        description = "It comes from the PATH, listens on loopback, and has generated credentials. Safe to repeat.",
+        description = "Uses the kube-apiserver on the PATH or from `labctl tools`,"
+                + " and offers to download it if there is none. The server listens on loopback,"
+                + " with generated credentials. Safe to repeat.",
         footer = {
             "%nExamples:",
             "  labctl kube up",
@@ -41,7 +43,10 @@ final class KubeUpCommand implements Callable<Integer> {
     @Option(names = "--controllers", description = "Also start kube-controller-manager.")
     private boolean controllers;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Its port (at first: 6443).")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The API server's port (default: the one used before, or 6443).")
     private Optional<Integer> port = Optional.empty();
 
     @Option(names = "--json", description = "Print JSON.")

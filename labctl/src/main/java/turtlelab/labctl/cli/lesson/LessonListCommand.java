@@ -19,7 +19,10 @@ import turtlelab.labctl.render.TerminalTable;
         header = "List the lessons, and which of them you have finished.",
         footer = {"%nExamples:", "  labctl lesson list", "  labctl lesson list course.zip"})
 final class LessonListCommand extends BaseLessonCommand {
-    @Parameters(arity = "0..1", paramLabel = "PACK", description = "A pack or a folder; else labctl's own lessons.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PACK",
+            description = "A pack or a folder of lessons (default: the built-in lessons).")
     private @Nullable Path pack;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -11,9 +11,9 @@ import turtlelab.labctl.teach.lesson.LessonPrograms;
 @Command(
         name = "next",
         header = "Go on to the next step, or to the next lesson.",
-        description =
-                "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step."
-                        + " A lesson or step with a lab of its own deletes the present one.",
+        description = "If the step is not done, it shows what is missing and exits with 7."
+                + " Run it again to skip the step. If the next lesson or step needs a new lab,"
+                + " this deletes the current one.",
         footer = {"%nExample:", "  labctl lesson next"})
 final class LessonNextCommand extends BaseLessonCommand {
     @Mixin

@@ -126,10 +126,10 @@ record LessonPrinter(CliSession session) {
                 "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
     }
 
-    /** Prints the teacher's messages, each sanitized to one line. */
+    /** Prints the trainer's messages, each sanitized to one line. */
     void notice(String text) {
         for (var message : text.split(ProgressStore.NOTICE_SEPARATOR, -1)) {
-            print("Your teacher says: ", Printable.line(message, " "));
+            print("Your trainer says: ", Printable.line(message, " "));
         }
         line("");
     }

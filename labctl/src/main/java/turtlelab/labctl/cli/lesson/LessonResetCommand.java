@@ -10,7 +10,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
 @Command(
         name = "reset",
         header = "Begin this lesson again, with a new lab.",
-        description = "The present lab is deleted with its keys.",
+        description = "The current lab is deleted with its keys.",
         footer = {"%nExample:", "  labctl lesson reset"})
 final class LessonResetCommand extends BaseLessonCommand {
     @Mixin

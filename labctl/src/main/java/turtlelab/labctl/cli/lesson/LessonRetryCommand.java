@@ -12,7 +12,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
 @Command(
         name = "retry",
         header = "Begin this step again, or any other step of this lesson.",
-        description = "It deletes the present lab with its keys, creates a new one,"
+        description = "It deletes the current lab with its keys, creates a new one,"
                 + " and replays the solutions of the earlier steps.",
         footer = {"%nExamples:", "  labctl lesson retry", "  labctl lesson retry --step 2"})
 final class LessonRetryCommand extends BaseLessonCommand {

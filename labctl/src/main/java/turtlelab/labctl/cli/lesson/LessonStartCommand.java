@@ -36,14 +36,14 @@ final class LessonStartCommand extends BaseLessonCommand {
     @Parameters(
             index = "0",
             paramLabel = "LESSON",
-            description = "A name or number of `labctl lesson list`, a folder, or a pack.")
+            description = "A name or number from `labctl lesson list`, a folder, or a pack.")
     private String source = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Which lesson of the pack; else its first.")
+            description = "The lesson to start from the pack (default: its first).")
     private @Nullable String name;
 
     @Override

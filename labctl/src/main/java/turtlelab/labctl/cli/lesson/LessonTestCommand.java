@@ -33,10 +33,10 @@ final class LessonTestCommand extends BaseLessonCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "LESSON",
-            description = "Names, folders or packs; all of labctl's when none is named.")
+            description = "Names, folders or packs (default: all built-in ones).")
     private List<String> args = List.of();
 
-    @Option(names = "--verbose", description = "Show all that a learner would see.")
+    @Option(names = "--verbose", description = "Show everything that a participant would see.")
     private boolean verbose;
 
     /** A lesson, and the arguments that start it. */

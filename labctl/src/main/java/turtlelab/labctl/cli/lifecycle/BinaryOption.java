@@ -16,7 +16,8 @@ final class BinaryOption {
     @Option(
             names = "--binary",
             paramLabel = "FILE",
-            description = "The etcd to run, 3.4 to 3.7, or etcd@VERSION (at first: the one on the PATH).")
+            description = "The etcd program to run (3.4 to 3.7), or etcd@VERSION."
+                    + " The lab remembers it (default for a new lab: the etcd on the PATH).")
     private String binary = "";
 
     /** Takes the version that {@code --engine} names. */

@@ -44,7 +44,7 @@ public final class ConfigCommand implements Callable<Integer> {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "To start the node by hand, on turtled or etcd: yaml, env or flags.")
+            description = "Print the settings as yaml, env or flags, for starting turtled or etcd by hand.")
     private @Nullable Format format;
 
     /** The three ways in which etcd takes its settings. */

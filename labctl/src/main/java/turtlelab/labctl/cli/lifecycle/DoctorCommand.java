@@ -70,7 +70,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--seats",
             paramLabel = "N",
-            description = "With --agenda: the seats that this machine is to host (default: 1).")
+            description = "With --agenda: the number of seats that this machine is to host (default: 1).")
     private @Nullable Integer seats;
 
     @Override

@@ -33,7 +33,7 @@ public final class DownCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "Kill nodes that have not exited after this many seconds (${DEFAULT-VALUE}).")
+            description = "Kill nodes that have not exited after this many seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override

@@ -26,7 +26,7 @@ import turtlelab.labctl.render.ExitCodes;
 /** {@code labctl init}. */
 @Command(
         name = "init",
-        header = "Write a lab.yaml here, with a comment for each thing to change.",
+        header = "Write a commented lab.yaml into the current folder.",
         description = "A lab needs no file: without one `labctl up` creates three turtles."
                 + " If a lab.yaml exists, it is left unchanged and the exit code is 2.",
         footer = {"%nExamples:", "  labctl init", "  labctl init --nodes 5", "  labctl init --driver vagrant"})

@@ -20,7 +20,7 @@ import turtlelab.labctl.render.ExitCodes;
 /** {@code labctl logs}. */
 @CommandLine.Command(
         name = "logs",
-        header = "Show what daemons wrote to stdout and stderr.",
+        header = "Show the logs of nodes: their stdout and stderr.",
         description = "With several nodes each line begins with its node's name.",
         footer = {"%nExamples:", "  labctl logs turtle1 --tail 50", "  labctl logs -f"})
 public final class LogsCommand implements Callable<Integer> {

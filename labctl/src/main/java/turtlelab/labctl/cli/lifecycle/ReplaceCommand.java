@@ -17,9 +17,9 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "replace",
         header = "Replace a member with corrupt or lost data: remove, wipe, add, start.",
-        description = "For a member that `labctl status` reports as corrupt,"
-                + " that has lost its disk or no longer starts. Its data is wiped, and it rejoins as a learner"
-                + " until it has caught up with the others. Refuses when that could cause quorum loss.",
+        description = "Use this for a member that is corrupt, has lost its disk or no longer starts."
+                + " Its data is wiped, and it rejoins as a learner until it has caught up with the"
+                + " others. Refuses when that could cause quorum loss.",
         footer = {"%nExample:", "  labctl replace turtle3"})
 public final class ReplaceCommand implements Callable<Integer> {
 

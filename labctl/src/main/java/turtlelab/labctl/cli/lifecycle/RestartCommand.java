@@ -20,10 +20,10 @@ import turtlelab.labctl.render.ProgressReporter;
 @Command(
         name = "restart",
         header = "Stop nodes gracefully, then start them again from their data.",
-        description = "Returns when they are healthy; the timeout applies to stopping and starting separately."
-                + " Settings from --set persist, for all nodes or for the named ones. With --binary or a version in"
-                + " --engine it is a rolling upgrade: one node at a time, the leader last."
-                + " On the way to etcd 3.6 it first turns the v2 API off.",
+        description = "Returns when they are healthy; the timeout applies to stopping and starting"
+                + " separately. Settings from --set persist, for all nodes or for the named ones."
+                + " With --binary or a version in --engine it is a rolling upgrade: one node at a time,"
+                + " the leader last. Before an upgrade to etcd 3.6 it turns the v2 API off.",
         footer = {
             "%nExamples:",
             "  labctl restart",
@@ -39,7 +39,9 @@ public final class RestartCommand extends NodeLifecycleCommand {
     @Mixin
     private final BinaryOption binary = new BinaryOption();
 
-    @Option(names = "--force", description = "Change to a version that etcd cannot run in this cluster.")
+    @Option(
+            names = "--force",
+            description = "Change the version even if etcd does not support that upgrade or downgrade.")
     private boolean force;
 
     public RestartCommand() {

@@ -24,9 +24,10 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "temporary",
         header = "Run a lab on free addresses until standard input is closed.",
-        description = "For test fixtures in any language."
-                + " Once the cluster is healthy, it prints lines of NAME=VALUE and an empty line."
-                + " `--lab $LAB_DIR` points other commands at the lab. It is removed however this command ends.",
+        description = "This command is for test fixtures in any language. Once the cluster is healthy,"
+                + " it prints lines of NAME=VALUE and an empty line."
+                + " `--lab $LAB_DIR` points other commands at the lab."
+                + " The lab is removed when this command ends, even if it is killed.",
         footer = {"%nExamples:", "  labctl temporary", "  labctl temporary 5 --tls --json"})
 public final class TemporaryCommand implements Callable<Integer> {
 
@@ -48,8 +49,8 @@ public final class TemporaryCommand implements Callable<Integer> {
     @Option(
             names = "--client",
             paramLabel = "NAME",
-            description =
-                    "Also print LAB_CLIENT_NAME, the own endpoints of a client that faults can name. May be repeated.")
+            description = "Also print LAB_CLIENT_NAME, separate endpoints for this client,"
+                    + " so that a fault can affect it alone. May be repeated.")
     private List<String> clients = List.of();
 
     @Option(names = "--json", description = "Print the variables as one line of JSON.")

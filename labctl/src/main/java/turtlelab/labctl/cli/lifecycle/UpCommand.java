@@ -93,7 +93,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--bump-revision",
             paramLabel = "N",
-            description = "With --from: begin N revisions later and mark them compacted,"
+            description = "With --from: raise the revision by N and mark all earlier ones as compacted,"
                     + " so that watchers such as Kubernetes drop their caches.")
     private long bump;
 

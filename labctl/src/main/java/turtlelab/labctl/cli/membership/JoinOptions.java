@@ -10,7 +10,7 @@ final class JoinOptions {
     @Option(
             names = {"--discovery", "-discovery"},
             paramLabel = "URL",
-            description = "Discovery service's token [ELASTIC_ETCD_DISCOVERY].")
+            description = "The URL of a discovery token [ELASTIC_ETCD_DISCOVERY].")
     @Nullable
     String discovery;
 
@@ -51,37 +51,40 @@ final class JoinOptions {
     @Option(
             names = {"--initial-advertise-peer-urls", "-initial-advertise-peer-urls"},
             paramLabel = "URLS",
-            description = "Its peer URLs (http://localhost:2380) [ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS].")
+            description = "The node's peer URLs (default: http://localhost:2380)"
+                    + " [ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS].")
     @Nullable
     String peerUrls;
 
     @Option(
             names = {"--data-dir", "-data-dir"},
             paramLabel = "DIR",
-            description = "Its data dir (NAME.etcd) [ELASTIC_ETCD_DATA_DIR].")
+            description = "The node's data dir (default: NAME.etcd) [ELASTIC_ETCD_DATA_DIR].")
     @Nullable
     String dataDir;
 
     @Option(
             names = {"--join-strategy", "-join-strategy"},
             paramLabel = "STRATEGY",
-            description = "prepare: use a member entry added beforehand; add: add a member unless the cluster is full;"
-                    + " replace: replace this node's old member, or one dead member of a full cluster; prune:"
-                    + " remove all dead members first (replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
+            description = "prepare: use a member entry added beforehand; add: add a member unless the cluster is"
+                    + " full; replace: replace this node's old member,"
+                    + " or one dead member of a full cluster; prune: remove all dead members first (default:"
+                    + " replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
     @Nullable
     String strategy;
 
     @Option(
             names = {"--cluster-size", "-cluster-size"},
             paramLabel = "N",
-            description = "Maximum members; -1: from the discovery URL; 0: unlimited (-1) [ELASTIC_ETCD_CLUSTER_SIZE].")
+            description = "The maximum number of members; 0 is unlimited. The default, -1,"
+                    + " reads it from the discovery URL [ELASTIC_ETCD_CLUSTER_SIZE].")
     @Nullable
     String clusterSize;
 
     @Option(
             names = {"--client-port", "-client-port"},
             paramLabel = "PORT",
-            description = "Client port of members that publish none (2379) [ELASTIC_ETCD_CLIENT_PORT].")
+            description = "Client port of members that publish none (default: 2379) [ELASTIC_ETCD_CLIENT_PORT].")
     @Nullable
     String clientPort;
 

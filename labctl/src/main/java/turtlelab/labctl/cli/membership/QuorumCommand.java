@@ -29,7 +29,7 @@ public final class QuorumCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Option(names = "--members", required = true, paramLabel = "N", description = "Voters.")
+    @Option(names = "--members", required = true, paramLabel = "N", description = "The number of voting members.")
     private int members;
 
     @Option(names = "--down", paramLabel = "N", description = "Voters that are down.")
@@ -44,7 +44,9 @@ public final class QuorumCommand implements Callable<Integer> {
     @Option(names = "--add", paramLabel = "N", description = "Members to add, one at a time.")
     private int add;
 
-    @Option(names = "--learner", description = "Add them as learners, promote when caught up.")
+    @Option(
+            names = "--learner",
+            description = "Add the new members as learners, and promote them when they have caught up.")
     private boolean learner;
 
     @Option(names = "--json", description = "Print JSON.")

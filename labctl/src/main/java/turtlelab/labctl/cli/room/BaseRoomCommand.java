@@ -51,7 +51,7 @@ abstract class BaseRoomCommand implements Callable<Integer> {
         return agent().room();
     }
 
-    /** Sends the teacher's command to the room that is open here. */
+    /** Sends the trainer's command to the room that is open here. */
     final TeacherCommand.Done send(TeacherCommand command) {
         return room().send(command, TeacherCommand.Done.class).orElseThrow(this::closed);
     }
@@ -73,7 +73,7 @@ abstract class BaseRoomCommand implements Callable<Integer> {
     }
 
     static String invitation(String address, String code) {
-        return "Learners type: labctl room join %s --code %s".formatted(address, code);
+        return "Participants type: labctl room join %s --code %s".formatted(address, code);
     }
 
     static String seats(int count) {

@@ -39,7 +39,7 @@ final class HostingOptions {
     @Option(
             names = "--seats",
             paramLabel = "N",
-            description = "The most seats that this machine hosts (default: " + DEFAULT_SEATS + ").")
+            description = "The maximum number of seats that this machine hosts (default: " + DEFAULT_SEATS + ").")
     private @Nullable Integer seats;
 
     @Option(

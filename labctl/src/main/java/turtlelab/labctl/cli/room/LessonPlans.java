@@ -11,7 +11,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
-/** A reader of the teacher's lessons, which the roster uses to decide who is stuck. */
+/** A reader of the trainer's lessons, which the roster uses to decide who is stuck. */
 final class LessonPlans {
     private LessonPlans() {}
 

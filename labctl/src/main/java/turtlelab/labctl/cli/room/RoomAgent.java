@@ -72,7 +72,7 @@ public final class RoomAgent {
         return command.equals("lesson") ? seat().membership().map(this::reminder) : Optional.empty();
     }
 
-    /** A lesson drops the teacher's notice itself when it starts. */
+    /** A lesson drops the trainer's notice itself when it starts. */
     private void dropAcceptedOffer() {
         var store = new ProgressStore(lab);
         var open = new IncidentSource(lab).current().filter(it -> it.ended().isEmpty());

@@ -13,9 +13,9 @@ import turtlelab.labctl.teach.lesson.ProgressStore;
 /** {@code labctl room}. */
 @Command(
         name = "room",
-        header = "Let a teacher see who is at which lesson, and who is stuck.",
+        header = "Let a trainer see who is at which lesson, and who is stuck.",
         description = "Without a subcommand it shows whether you are in a room, and what you share."
-                + " Learners use join, help and leave; the teacher uses the others.",
+                + " Participants use join, help and leave; the trainer uses the others.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             RoomJoinCommand.class,
@@ -55,10 +55,10 @@ public final class RoomCommand extends BaseRoomCommand {
             SharingNotices.of(membership.get()).forEach(this::print);
             silentSince.map(SharingNotices::unreachable).ifPresent(this::print);
         } else {
-            print("You are in no room, and share nothing. `labctl room join ADDRESS` joins one.");
+            print("You have not joined a room, and share nothing. `labctl room join ADDRESS` joins one.");
         }
         if (!json) {
-            new ProgressStore(options.folder()).notice().ifPresent(it -> print("\nYour teacher says:\n" + it));
+            new ProgressStore(options.folder()).notice().ifPresent(it -> print("\nYour trainer says:\n" + it));
         }
     }
 

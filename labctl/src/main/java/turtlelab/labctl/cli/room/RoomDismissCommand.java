@@ -14,17 +14,17 @@ import turtlelab.labctl.cli.support.OptionValues;
         name = "dismiss",
         header = "Dismiss seats of your room, and delete those that it hosts.",
         description = "A hosted seat is deleted for good, with its lab, its keys and its progress."
-                + " A learner on their own machine only stops sharing, and keeps the lab."
+                + " A participant on their own machine only stops sharing, and keeps the lab."
                 + " All rows are kept for the CSV.",
         footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
 final class RoomDismissCommand extends BaseRoomCommand {
-    @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")
+    @Parameters(arity = "0..1", paramLabel = "SEAT", description = "The seat's number, as `labctl room show` lists it.")
     private @Nullable Integer seat;
 
-    @Option(names = "--all", description = "Everybody: the class is over.")
+    @Option(names = "--all", description = "Dismiss all seats, at the end of the class.")
     private boolean all;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason shown to the learners.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason shown to the participants.")
     private String reason = "";
 
     @Override

@@ -14,7 +14,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 @Command(
         name = "help",
         header = "Raise your hand, with a question if you like.",
-        description = "It goes down when the teacher answers you.",
+        description = "Your hand goes down when the trainer answers you.",
         footer = {
             "%nExamples:",
             "  labctl room help",
@@ -22,15 +22,15 @@ import turtlelab.labctl.cli.support.OptionValues;
             "  labctl room help --lower"
         })
 final class RoomHelpCommand extends BaseRoomCommand {
-    @Parameters(arity = "0..*", paramLabel = "QUESTION", description = "200 characters at most.")
+    @Parameters(arity = "0..*", paramLabel = "QUESTION", description = "Your question, of at most 200 characters.")
     private List<String> question = List.of();
 
     @Option(names = "--lower", description = "Take your hand down.")
     private boolean lower;
 
     static LabException inNoRoom() {
-        return OptionValues.invalid(
-                "you are in no room: `labctl room join ADDRESS` joins one, and `labctl room --help` explains it");
+        return OptionValues.invalid("you have not joined a room: `labctl room join ADDRESS` joins one,"
+                + " and `labctl room --help` explains it");
     }
 
     @Override
@@ -43,7 +43,7 @@ final class RoomHelpCommand extends BaseRoomCommand {
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "the room does not answer (%s): call the teacher, or try again later"
+                    "the room does not answer (%s): call the trainer, or try again later"
                             .formatted(IoErrors.describe(e)),
                     e);
         }

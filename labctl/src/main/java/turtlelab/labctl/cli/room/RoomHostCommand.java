@@ -36,7 +36,10 @@ final class RoomHostCommand extends BaseRoomCommand {
             description = "This machine's address; without it only this machine can open the link.")
     private @Nullable String listen;
 
-    @Option(names = "--agenda", paramLabel = "FILE", description = "The room's agenda, if that has a pack.")
+    @Option(
+            names = "--agenda",
+            paramLabel = "FILE",
+            description = "The room's agenda. It is needed only if it names a pack of lessons.")
     private @Nullable String agenda;
 
     @Override

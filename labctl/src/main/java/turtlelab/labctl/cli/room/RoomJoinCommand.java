@@ -16,7 +16,7 @@ import turtlelab.drivers.exec.LabException;
 /** {@code labctl room join}. */
 @Command(
         name = "join",
-        header = "Take a seat in a teacher's room, and share your progress.",
+        header = "Take a seat in a trainer's room, and share your progress.",
         description = "Runs in the background until `labctl room leave`, for 12 hours at most."
                 + " It opens no port, and your lab does not depend on the room."
                 + " Join again to change your name or what you allow; you keep your seat.",
@@ -26,16 +26,20 @@ import turtlelab.drivers.exec.LabException;
             "  labctl room join 192.168.1.20 --code K7M-2QX --show"
         })
 final class RoomJoinCommand extends BaseRoomCommand {
-    @Parameters(paramLabel = "ADDRESS", description = "From the teacher's screen.")
+    @Parameters(paramLabel = "ADDRESS", description = "The room's address, from the trainer's screen.")
     private String address = "";
 
-    @Option(names = "--code", required = true, paramLabel = "CODE", description = "From the teacher's screen.")
+    @Option(
+            names = "--code",
+            required = true,
+            paramLabel = "CODE",
+            description = "The join code, from the trainer's screen.")
     private String code = "";
 
-    @Option(names = "--name", paramLabel = "NAME", description = "The name that the teacher sees.")
+    @Option(names = "--name", paramLabel = "NAME", description = "The name that the trainer sees.")
     private String name = "";
 
-    @Option(names = "--teacher-may-reset", description = "Let the teacher reset your lesson without asking you.")
+    @Option(names = "--trainer-may-reset", description = "Let the trainer reset your lesson without asking you.")
     private boolean mayReset;
 
     @Option(names = "--show", description = "Print each message instead of sending it.")
@@ -54,7 +58,7 @@ final class RoomJoinCommand extends BaseRoomCommand {
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "no room answers at %s (%s): compare the address with the teacher's screen"
+                    "no room answers at %s (%s): compare the address with the trainer's screen"
                             .formatted(room, IoErrors.describe(e)),
                     e);
         }

@@ -12,7 +12,7 @@ import turtlelab.classroom.room.message.SeatMessage;
         description = "Also works when the room is gone. Your lab and lesson are not affected.",
         footer = {"%nExample:", "  labctl room leave"})
 final class RoomLeaveCommand extends BaseRoomCommand {
-    @Parameters(arity = "0..*", paramLabel = "REASON", description = "For the teacher.")
+    @Parameters(arity = "0..*", paramLabel = "REASON", description = "A reason, which the trainer sees.")
     private List<String> reason = List.of();
 
     @Override
@@ -21,7 +21,7 @@ final class RoomLeaveCommand extends BaseRoomCommand {
         var membership = agent().seat().membership();
         agent().removeSeat();
         if (membership.isEmpty()) {
-            printErr("You are in no room: nothing to leave.");
+            printErr("You have not joined a room: nothing to leave.");
             return;
         }
         if (!membership.get().leave(leave, time())) {

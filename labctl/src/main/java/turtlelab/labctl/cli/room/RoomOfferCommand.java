@@ -8,8 +8,9 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 @Command(
         name = "offer",
         header = "Offer one lesson or incident to all seats of your room.",
-        description = "Each learner accepts it with a button in the view, or by running the command that is shown."
-                + " Learners who join later get the latest offer too.",
+        description = "Each participant accepts it with a button in the view,"
+                + " or by running the command that is shown."
+                + " Participants who join later get the latest offer too.",
         footer = {
             "%nExamples:",
             "  labctl room offer lesson first-cluster",
@@ -20,7 +21,10 @@ final class RoomOfferCommand extends BaseRoomCommand {
     @Parameters(index = "0", paramLabel = "KIND", description = "lesson or incident.")
     private String kind = "";
 
-    @Parameters(index = "1", paramLabel = "NAME", description = "From `labctl lesson list` or `labctl incident list`.")
+    @Parameters(
+            index = "1",
+            paramLabel = "NAME",
+            description = "A name from `labctl lesson list` or `labctl incident list`.")
     private String name = "";
 
     @Override

@@ -12,7 +12,7 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
 @Command(
         name = "say",
         header = "Send a message to all seats of your room, or to one.",
-        description = "Learners see it above their lesson, and at their next `labctl lesson`."
+        description = "Participants see it above their lesson, and at their next `labctl lesson`."
                 + " A message to one seat lowers its hand.",
         footer = {
             "%nExamples:",
@@ -20,10 +20,10 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
             "  labctl room say --to 3 'Count the voters.'"
         })
 final class RoomSayCommand extends BaseRoomCommand {
-    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "500 characters at most.")
+    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "The message, of at most 500 characters.")
     private List<String> text = List.of();
 
-    @Option(names = "--to", paramLabel = "SEAT", description = "Its number in `room show`.")
+    @Option(names = "--to", paramLabel = "SEAT", description = "The seat's number, as `labctl room show` lists it.")
     private @Nullable Integer to;
 
     @Override

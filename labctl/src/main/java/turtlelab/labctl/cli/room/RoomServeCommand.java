@@ -43,10 +43,11 @@ final class RoomServeCommand extends BaseRoomCommand {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Default: " + RoomAddress.DEFAULT_PORT + "; 0 takes a free one.")
+            description =
+                    "The port of the room (default: " + RoomAddress.DEFAULT_PORT + "). With 0, a free port is chosen.")
     private @Nullable Integer port;
 
-    @Option(names = "--forget", description = "Remove what is stored, and store nothing.")
+    @Option(names = "--forget", description = "Delete the stored roster, and do not store this one.")
     private boolean forget;
 
     @Option(names = "--no-open", description = "Only print the page's address.")

@@ -21,7 +21,7 @@ import turtlelab.labctl.render.TerminalTable;
 @Command(
         name = "show",
         header = "List the seats of your room: raised hands first, then who is stuck.",
-        description = "Works also for 24 hours after the room has closed.",
+        description = "This still works for 24 hours after the room has closed.",
         footer = {"%nExamples:", "  labctl room show", "  labctl room show --csv >class.csv"})
 final class RoomShowCommand extends BaseRoomCommand {
     @Option(names = "--csv", description = "Print CSV.")

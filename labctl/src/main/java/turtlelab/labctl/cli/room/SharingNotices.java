@@ -27,8 +27,8 @@ final class SharingNotices {
                 "You share: lesson and step, whether and when a step was met, how many checks and hints you used,",
                 it.sharesDetails() ? DETAILS : NO_DETAILS,
                 it.mayReset()
-                        ? "The teacher may reset your lesson without asking."
-                        : "The teacher can ask you to reset your lesson; you decide.",
+                        ? "The trainer may reset your lesson without asking."
+                        : "The trainer can ask you to reset your lesson; you decide.",
                 "`labctl room help` raises your hand. Sharing ends with `labctl room leave`, or at"
                         + " %s.".formatted(clock(it.ends())));
     }

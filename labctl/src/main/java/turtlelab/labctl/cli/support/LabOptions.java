@@ -38,7 +38,8 @@ public final class LabOptions {
     @Option(
             names = "--lab",
             paramLabel = "FILE",
-            description = "The lab's file or folder (default: the nearest here or above).")
+            description =
+                    "The lab's file or folder (default: the lab in the current folder or" + " its nearest parent).")
     private @Nullable Path file;
 
     @Option(names = "--driver", paramLabel = "NAME", description = "Where nodes run: " + Drivers.NAMES + ".")

@@ -20,8 +20,9 @@ public final class SetOptions {
     @Option(
             names = "--set",
             paramLabel = "FLAG=VALUE",
-            description = "Set a flag of etcd: quota-backend-bytes=16M for all nodes, turtle2:log-level=debug for one."
-                    + " Without a value it is the default again. May be repeated.")
+            description = "Set a flag of etcd: quota-backend-bytes=16M for all nodes,"
+                    + " turtle2:log-level=debug for one. An empty value restores the flag's default."
+                    + " May be repeated.")
     private List<String> given = List.of();
 
     /**

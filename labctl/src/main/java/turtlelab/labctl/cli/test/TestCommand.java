@@ -73,7 +73,9 @@ public final class TestCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "Fail if a scenario is skipped, or a process exits unexpectedly.")
     private boolean strict;
 
-    @Option(names = "--fail-on-warning", description = "Fail on every warning, such as of a step that proves nothing.")
+    @Option(
+            names = "--fail-on-warning",
+            description = "Treat warnings as failures, such as the warning that a step proves nothing.")
     private boolean failOnWarning;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed of the random faults (default: a new one).")

@@ -34,10 +34,10 @@ final class MessageOptions {
             description = "Short for --from and --to with the same nodes.")
     private List<String> among = new ArrayList<>();
 
-    @Option(names = "--all", description = "Every such message that is held now, not only the oldest.")
+    @Option(names = "--all", description = "Act on every matching message that is held now, not only the oldest.")
     private boolean all;
 
-    @Option(names = "--until-idle", description = "Like --all, and again until no such message is held.")
+    @Option(names = "--until-idle", description = "Like --all, but repeat until no matching message is held.")
     private boolean untilIdle;
 
     boolean isGiven() {

@@ -28,8 +28,9 @@ import turtlelab.labctl.tools.ToolVersion;
 @Command(
         name = "tools",
         header = "List, install and remove releases of etcd and Kubernetes.",
-        description = "They are kept in ~/.cache/turtlelab/tools, and are used if a version is named"
-                + " or the PATH has no such program. Without a subcommand it lists them.",
+        description = "Releases are kept in ~/.cache/turtlelab/tools,"
+                + " and are used if a version is named or the PATH has no such program."
+                + " Without a subcommand it lists them.",
         synopsisSubcommandLabel = "[COMMAND]",
         footer = {
             "%nExamples:",
@@ -56,7 +57,7 @@ public final class ToolsCommand implements Callable<Integer> {
 
     @Command(
             name = "list",
-            header = "List the installed releases, and those that a minor version stands for.",
+            header = "List the installed releases, and the default release of each minor version.",
             footer = {"%nExample:", "  labctl tools list --json"})
     int list(@Option(names = "--json", description = "Print JSON.") boolean asJson) {
         var installed = cache().list();

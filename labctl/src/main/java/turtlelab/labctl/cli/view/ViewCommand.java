@@ -44,10 +44,10 @@ public final class ViewCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Option(names = "--terminal", description = "A live table here, instead of the page.")
+    @Option(names = "--terminal", description = "Show a live table in the terminal, instead of serving the page.")
     private boolean terminal;
 
-    @Option(names = "--json", description = "Each event as a line of JSON, instead of the page.")
+    @Option(names = "--json", description = "Print each event as a line of JSON, instead of serving the page.")
     private boolean json;
 
     @Option(names = "--no-open", description = "Only print the page's address.")
@@ -62,7 +62,7 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Default: " + DEFAULT_PORT + ", or a free port if that is in use.")
+            description = "The port of the page (default: " + DEFAULT_PORT + ", or a free port if that is in use).")
     private @Nullable Integer port;
 
     @Option(names = "--for", paramLabel = "DURATION", description = "Exit after this long.")

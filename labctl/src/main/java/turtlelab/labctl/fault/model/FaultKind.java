@@ -13,10 +13,10 @@ import turtlelab.labctl.fault.relay.LinkFaults;
 /** The kinds of fault, each with all that defines it. Files store a constant's name. */
 public enum FaultKind {
     PARTITION(define(Effect.DROP, "A / B", "no link between the groups")),
-    ISOLATE(define(Effect.DROP, "NODES", "no link to any other")),
+    ISOLATE(define(Effect.DROP, "NODES", "no link to any other node")),
     HALVES(define(Effect.DROP, "", "the leader is in the smaller half")),
     BRIDGE(define(Effect.DROP, "", "two halves, and one node in both")),
-    RING(define(Effect.DROP, "", "each of five sees another majority")),
+    RING(define(Effect.DROP, "", "every node reaches a different majority")),
     FLAP(define(Effect.DROP, "NODES", "links go down and up in turn").with(Trait.PERIODIC)),
     LOSS(define(Effect.DROP, "NODES 20%", "packets are lost")
             .in(FaultUnit.SHARE)

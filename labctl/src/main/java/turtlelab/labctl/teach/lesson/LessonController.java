@@ -246,7 +246,7 @@ public final class LessonController {
             var _ = host.run(List.of("incident", "finish", "--give-up"), ""); // a lesson's own
         }
         if (host.folder().isRecorded()) {
-            host.showProgress("Deleting the present lab with its keys …");
+            host.showProgress("Deleting the current lab with its keys …");
         }
         var result = host.run(List.of("down"), "");
         if (result.exit() != 0) {

@@ -27,7 +27,7 @@ import turtlelab.labctl.lab.LabFolder;
  * once.
  */
 public final class ProgressStore {
-    /** Separates the messages in the teacher's notice. */
+    /** Separates the messages in the trainer's notice. */
     public static final String NOTICE_SEPARATOR = "\n\n";
 
     private static final JsonMapper JSON = LessonHistory.JSON;
@@ -55,12 +55,12 @@ public final class ProgressStore {
         }
     }
 
-    /** The teacher's notice, kept until the learner has read it and continued. */
+    /** The trainer's notice, kept until the learner has read it and continued. */
     public Optional<String> notice() {
         return read("notice");
     }
 
-    /** Stores the teacher's notice, replacing an earlier one. */
+    /** Stores the trainer's notice, replacing an earlier one. */
     public void setNotice(String text) {
         write("notice", text);
     }

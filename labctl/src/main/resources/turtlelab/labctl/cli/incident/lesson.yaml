@@ -1,6 +1,6 @@
 title: One turtle serves old data    # the pager's headline; it names no node
 minutes: 3                           # the par time
-start:                               # hidden from the learner, as are its faults
+start:                               # hidden from the participant, as are its faults
   nodes: 3
   leader: "{other.name}"             # node and other are two turtles, drawn at each start
   then:

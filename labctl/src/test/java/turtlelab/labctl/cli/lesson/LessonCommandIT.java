@@ -194,7 +194,7 @@ class LessonCommandIT {
     @Test
     void theTeachersNoticeIsShownAsTextUntilTheLearnerGoesOn() {
         store().setNotice("Lunch\033[2J" + ProgressStore.NOTICE_SEPARATOR + "Back at one");
-        assertThat(done("lesson")).startsWith("Your teacher says: Lunch [2J\nYour teacher says: Back at one\n");
+        assertThat(done("lesson")).startsWith("Your trainer says: Lunch [2J\nYour trainer says: Back at one\n");
         done("lesson start course");
         assertThat(done("lesson")).doesNotContain("Lunch");
     }

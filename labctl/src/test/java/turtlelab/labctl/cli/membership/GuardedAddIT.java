@@ -19,7 +19,7 @@ import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 
 /**
- * Tests of {@code labctl ctl member add} on a real etcd: the blog post's example, and the guard.
+ * Tests of {@code labctl ctl member add} on a real etcd: growing from one member to two, and the guard.
  */
 @NeedsEtcd
 class GuardedAddIT {
@@ -72,7 +72,7 @@ class GuardedAddIT {
     }
 
     @Test
-    void oneBecomesTwoAsInThePostAndAThirdHasToWait() throws Exception {
+    void oneBecomesTwoAndAThirdHasToWait() throws Exception {
         var added = v2("member", "add", "node-b", SECOND);
         assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(added.out()).matches("""

@@ -27,7 +27,7 @@ import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
-/** Tests of the learner's and teacher's commands, with a real room and a real agent process. */
+/** Tests of the participant's and trainer's commands, with a real room and a real agent process. */
 @Timeout(120)
 class RoomCommandIT {
     @TempDir
@@ -68,7 +68,7 @@ class RoomCommandIT {
     void aSeatJoinsAsksIsAnsweredAndLeavesNothingBehind() {
         assertThat(labctl("room join ROOM --code CODE --name Ada --seat 7").out())
                 .contains("seat 7", "as Ada", "You share: lesson and step");
-        assertThat(labctl("room").out()).contains("You are in no room");
+        assertThat(labctl("room").out()).contains("You have not joined a room");
         assertThat(labctl("room help Who leads? --seat 7").exitCode()).isZero();
         assertThat(labctl("room show").out()).contains("idle, hand", ": Who leads?");
 
@@ -111,7 +111,7 @@ class RoomCommandIT {
         refused("room serve --listen 0.0.0.0", 1, "name one address");
         refused("room serve --forget --port 0", 2, "a room is open here already");
         refused("room offer lesson molasses", 1, "no such lesson or incident");
-        refused("room help", 1, "you are in no room");
+        refused("room help", 1, "you have not joined a room");
         refused("room reset 4", 1, "nobody has seat 4");
         refused("room dismiss 0", 1, "use 1 or more");
         refused("room say " + "x".repeat(501), 1, "shorten it to 500");

@@ -101,7 +101,7 @@ class LabActionExecutorTest {
 
     @Test
     void anUnmetStepIsNotRepeatedBelowTheLesson() throws InterruptedException {
-        var printed = "Your teacher says: Lunch\nfirst-cluster, step 1 of 4: alone. Not yet: …";
+        var printed = "Your trainer says: Lunch\nfirst-cluster, step 1 of 4: alone. Not yet: …";
 
         assertThat(message(7, printed, LabAction.Type.LESSON_CHECK)).isEqualTo("This step is not done yet.");
         assertThat(message(7, printed, LabAction.Type.LESSON_NEXT)).endsWith("press Next again.");

@@ -6,9 +6,9 @@ import turtlelab.classroom.room.message.RoomText;
 import turtlelab.classroom.room.message.TeacherNotice;
 import turtlelab.classroom.web.WebException;
 
-/** A listener that handles each teacher's notice once, as far as the learner has consented. */
+/** A listener that handles each trainer's notice once, as far as the learner has consented. */
 final class NoticeListener {
-    // The learner reads these as the teacher's words.
+    // The learner reads these as the trainer's words.
     private static final String REQUESTED = "Please restart this lesson: `labctl lesson reset`.";
     private static final String DONE = "I have reset this lesson for you.";
     private static final String FAILED = "I could not reset this lesson for you. Please try `labctl lesson reset`.";

@@ -16,7 +16,7 @@ import turtlelab.common.base.Clock;
  * A learner's seat and the consent given by joining.
  *
  * @param name empty for none
- * @param mayReset whether the teacher's reset runs without asking
+ * @param mayReset whether the trainer's reset runs without asking
  * @param joined wall-clock milliseconds
  * @param sharesDetails false for a seat from a version that promised to share less
  */

@@ -1,4 +1,4 @@
-/** The learner's side of a room: it calls the teacher, and opens no port. */
+/** The learner's side of a room: it calls the trainer, and opens no port. */
 @NullMarked
 package turtlelab.classroom.room.learner;
 

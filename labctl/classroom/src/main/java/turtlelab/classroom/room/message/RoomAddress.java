@@ -22,7 +22,7 @@ public record RoomAddress(InetAddress host, int port) {
         if (!isLocal(host)) {
             throw new WebException(
                     403,
-                    "%s is not a local network address: use the teacher's private address"
+                    "%s is not a local network address: use the trainer's private address"
                             .formatted(host.getHostAddress()));
         }
     }
@@ -48,7 +48,7 @@ public record RoomAddress(InetAddress host, int port) {
             var numbers = local.orElse(found.getFirst()).getAddress();
             return new RoomAddress(InetAddress.getByAddress(numbers), port);
         } catch (UnknownHostException _) {
-            throw invalid(text, "no such host; use the IP address on the teacher's screen");
+            throw invalid(text, "no such host; use the IP address on the trainer's screen");
         }
     }
 

@@ -16,7 +16,7 @@ import turtlelab.common.text.Printable;
  * @param prediction the number of the answer chosen in the current step; 0 for none
  * @param finished the completed lessons, oldest first
  * @param incidents the lab's open or last incident, if any
- * @param view the page of a hosted seat, with the token for the teacher; else empty
+ * @param view the page of a hosted seat, with the token for the trainer; else empty
  */
 public record SeatDetails(
         int labSeat,

@@ -97,7 +97,7 @@ public sealed interface SeatMessage {
     }
 
     /**
-     * Waits for the teacher's next {@link TeacherNotice}.
+     * Waits for the trainer's next {@link TeacherNotice}.
      *
      * @param after the number of the last one that has arrived, else 0
      */

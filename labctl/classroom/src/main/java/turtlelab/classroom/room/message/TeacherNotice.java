@@ -3,7 +3,7 @@ package turtlelab.classroom.room.message;
 import java.util.List;
 
 /**
- * A notice from the teacher to a seat.
+ * A notice from the trainer to a seat.
  *
  * @param number strictly increasing, also across restarts of the room
  * @param text the message, or the lesson to reset
@@ -13,7 +13,7 @@ public record TeacherNotice(long number, Kind kind, String text) {
         text = RoomText.atMost(500, "the message", text);
     }
 
-    /** The teacher can do nothing else to a learner. */
+    /** The trainer can do nothing else to a learner. */
     public enum Kind {
         SAY,
         RESET

@@ -1,4 +1,4 @@
-/** The messages between learners and their teacher, with their limits. */
+/** The messages between participants and their trainer, with their limits. */
 @NullMarked
 package turtlelab.classroom.room.message;
 

@@ -56,7 +56,7 @@ public final class JoinCode {
         if (callerLimits.size() > MAX_CALLERS) {
             callerLimits.pollFirstEntry();
         }
-        throw new WebException(403, "this is not the room's code: copy it from the teacher's screen");
+        throw new WebException(403, "this is not the room's code: copy it from the trainer's screen");
     }
 
     private static byte[] normalize(String code) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The length and the predictions of a lesson, from the teacher's copy.
+ * The length and the predictions of a lesson, from the trainer's copy.
  *
  * @param minutes the author's estimate
  * @param questions by step number

@@ -13,7 +13,7 @@ import turtlelab.classroom.room.roster.SeatHistory.Prediction;
 /**
  * The class's predictions in one step.
  *
- * @param ask empty where the teacher does not have the lesson
+ * @param ask empty where the trainer does not have the lesson
  */
 public record PredictionTally(String lesson, int step, String ask, List<Answer> answers) {
     /** One answer, and how many seats chose it. */

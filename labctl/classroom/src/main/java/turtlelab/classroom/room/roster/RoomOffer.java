@@ -7,12 +7,12 @@ import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.web.WebException;
 
 /**
- * A lesson or incident that the teacher can offer. It is sent as an ordinary message with the
+ * A lesson or incident that the trainer can offer. It is sent as an ordinary message with the
  * command that starts it, so it runs nothing and every version of labctl shows it. The live view
  * adds a button to that command.
  *
  * @param kind {@code lesson}, {@code incident} or {@link #BREAK}
- * @param name what the teacher sees
+ * @param name what the trainer sees
  * @param arguments of its {@code start} command, which need not reveal the name
  */
 public record RoomOffer(

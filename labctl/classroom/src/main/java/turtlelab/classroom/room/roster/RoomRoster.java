@@ -42,7 +42,7 @@ public final class RoomRoster {
     /**
      * Loads the stored roster and its code, or creates an empty one with a new code.
      *
-     * @param lessons the teacher's lessons, by name
+     * @param lessons the trainer's lessons, by name
      */
     public RoomRoster(
             RosterStore store,
@@ -233,11 +233,11 @@ public final class RoomRoster {
     public synchronized int dismiss(int number, String reason) {
         var why = RoomText.atMost(200, "the reason", reason);
         var targets = targets(number);
-        targets.forEach(it -> unseat(it, "dismissed by the teacher", why));
+        targets.forEach(it -> unseat(it, "dismissed by the trainer", why));
         return targets.size();
     }
 
-    /** All seats, those that need the teacher first. */
+    /** All seats, those that need the trainer first. */
     public synchronized List<RosterRow> rows() {
         return seatTable.entries().stream()
                 .map(this::row)

@@ -9,9 +9,9 @@ import turtlelab.classroom.room.message.RoomText;
 import turtlelab.classroom.room.message.SeatDetails;
 
 /**
- * One seat as the teacher sees it. Its texts are safe to print.
+ * One seat as the trainer sees it. Its texts are safe to print.
  *
- * @param steps of the lesson; 0 where the teacher does not have it
+ * @param steps of the lesson; 0 where the trainer does not have it
  * @param seconds since the last step was met
  * @param remark why it is stuck, since when it is away, or why it has left
  * @param handSeconds how long the hand has been up

@@ -11,7 +11,7 @@ import turtlelab.classroom.room.message.TeacherNotice;
 final class SeatInbox {
     private static final int MAX_NOTICES = 20;
 
-    /** A reset that arrives later would undo work that the teacher has not seen. */
+    /** A reset that arrives later would undo work that the trainer has not seen. */
     private static final Duration RESET_TTL = Duration.ofSeconds(30);
 
     private record Sent(TeacherNotice notice, long when) {

@@ -4,7 +4,7 @@ import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.room.message.SeatMessage.At;
 
 /**
- * The stored state of one seat. Times are milliseconds of the teacher's clock.
+ * The stored state of one seat. Times are milliseconds of the trainer's clock.
  *
  * @param digest the digest of its token, which itself is not stored
  * @param settled the number of attempts before the last step was met

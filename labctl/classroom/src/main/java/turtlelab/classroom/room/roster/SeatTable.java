@@ -63,7 +63,7 @@ final class SeatTable {
     }
 
     private static WebException full() {
-        return new WebException(507, "all %d seats are taken: ask the teacher to dismiss one".formatted(MAX_SEATS));
+        return new WebException(507, "all %d seats are taken: ask the trainer to dismiss one".formatted(MAX_SEATS));
     }
 
     Optional<Seat> withToken(String token) {
@@ -73,7 +73,7 @@ final class SeatTable {
                 .findAny();
     }
 
-    /** The seat of this number, for the teacher. */
+    /** The seat of this number, for the trainer. */
     Seat taken(int number) {
         var seat = byNumber.get(number);
         if (seat == null || seat.entry.hasLeft()) {

@@ -1,4 +1,4 @@
-/** The teacher's list of seats: who is where, who is stuck, and what is kept of it. */
+/** The trainer's list of seats: who is where, who is stuck, and what is kept of it. */
 @NullMarked
 package turtlelab.classroom.room.roster;
 

@@ -11,7 +11,7 @@ import turtlelab.classroom.room.roster.RosterStore;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Json;
 
-/** The teacher's directory, through which a terminal finds and calls the open room. */
+/** The trainer's directory, through which a terminal finds and calls the open room. */
 public record RoomFolder(Path path) {
     /** Where the room listens, and the key that it takes from a terminal. */
     record Open(String address, String key) {}

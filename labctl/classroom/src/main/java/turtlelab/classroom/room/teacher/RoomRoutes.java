@@ -20,10 +20,10 @@ import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Json;
 
 /**
- * The room's routes: seats send messages, and the teacher's page and labctl send commands. Even
+ * The room's routes: seats send messages, and the trainer's page and labctl send commands. Even
  * reading the roster needs authorization, since learners on a shared machine reach loopback too.
  *
- * @param key the token of the teacher's labctl
+ * @param key the token of the trainer's labctl
  * @param used called for each successful request
  */
 record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
@@ -79,7 +79,7 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
 
     private Context withKey(Context http) {
         if (!key.matches(WebRoutes.tokenOf(http))) {
-            throw new WebException(401, "this is for the teacher: run it where `room serve` runs");
+            throw new WebException(401, "this is for the trainer: run it where `room serve` runs");
         }
         return http;
     }

@@ -14,7 +14,7 @@ import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 
-/** An open room: one port for the learners, the teacher's page and the teacher's terminal. */
+/** An open room: one port for the learners, the trainer's page and the trainer's terminal. */
 public final class RoomServer implements AutoCloseable {
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
@@ -60,7 +60,7 @@ public final class RoomServer implements AutoCloseable {
         return address;
     }
 
-    /** The teacher's page, with its token. */
+    /** The trainer's page, with its token. */
     public URI page() {
         return server.address();
     }

@@ -12,7 +12,7 @@ import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterCsv;
 import turtlelab.classroom.room.roster.RosterRow;
 
-/** A command from the teacher's page or terminal to the room. */
+/** A command from the trainer's page or terminal to the room. */
 public sealed interface TeacherCommand {
     /** All command types; the URL path of each is its name. */
     List<Class<? extends TeacherCommand>> KINDS = List.of(

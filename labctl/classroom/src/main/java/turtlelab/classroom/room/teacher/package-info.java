@@ -1,4 +1,4 @@
-/** The server on the teacher's machine, for learners, the page and the terminal. */
+/** The server on the trainer's machine, for learners, the page and the terminal. */
 @NullMarked
 package turtlelab.classroom.room.teacher;
 

@@ -92,7 +92,7 @@ class RoomRosterTest {
     @Test
     void aDismissedSeatHearsWhyAndAStrangerHasNone() {
         assertThat(roster.dismiss(1, "lunch")).isOne();
-        assertThatThrownBy(() -> roster.help(ada, HAND)).hasMessageContaining("teacher: lunch");
+        assertThatThrownBy(() -> roster.help(ada, HAND)).hasMessageContaining("trainer: lunch");
         assertThatThrownBy(() -> roster.help("", HAND)).hasMessageContaining("forgotten");
         assertThatThrownBy(() -> roster.say(1, "hello")).hasMessageContaining("nobody has seat 1");
         assertThat(roster.say(RoomRoster.EVERYBODY, "hello")).isOne();
