@@ -87,6 +87,12 @@ test("beyond the commit of a node that tells no more, nothing is known", () => {
   assert.deepEqual(stages(journal, 0), ["applied", "applied", "untold", "untold"]);
 });
 
+test("at normal speed only the timer of a node that misses heartbeats runs out", () => {
+  const timer = (left) => lab({ type: "patience", at: 0, name: "b", left, length: 1000 }).latest;
+  assert.equal(timerLeft(timer(950), "b", 900), 0.75);
+  assert.equal(timerLeft(timer(850), "b", 900), 0);
+});
+
 test("the election timer runs at the rate of the clock", () => {
   const told = { type: "patience", at: 0, name: "b", left: 1000, length: 1000 };
   const journal = lab(told, clock(200, 0.1), clock(1200, 0));

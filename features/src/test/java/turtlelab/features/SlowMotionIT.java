@@ -34,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
@@ -78,6 +79,7 @@ class SlowMotionIT {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Queue<LabEvent> seen = new ConcurrentLinkedQueue<>();
     private final List<Thread> sources = new ArrayList<>();
+    private final ChangeSignal changes = new ChangeSignal();
     private LiveLab lab;
     private TimeController time;
 
@@ -149,6 +151,7 @@ class SlowMotionIT {
         assertThat(seen(LabEvent.Message.class).filter(it -> it.number() == append.number()))
                 .extracting(LabEvent.Message::fate)
                 .containsExactly(LabEvent.Delivery.HELD, LabEvent.Delivery.PASSED);
+        changes.signal();
         awaitEvent("the clock stands", LabEvent.Clock.class, it -> it.rate() == 0);
         assertThat(seen(LabEvent.Clock.class)).extracting(LabEvent.Clock::rate).containsExactly(1.0, 0.0);
     }
@@ -193,6 +196,7 @@ class SlowMotionIT {
 
         seen.clear();
         faultInjector.healOwn();
+        changes.signal();
         eventually("the old leader follows", () -> roles(old.name()), it -> it.contains(LabEvent.RaftRole.FOLLOWER));
         eventually(
                 "its timer was reported four times",
@@ -342,8 +346,21 @@ class SlowMotionIT {
     }
 
     private List<LabEventSource> sources() {
-        var all = new ArrayList<>(RaftEventSources.sources(() -> lab, _ -> {}));
-        all.add(RaftEventSources.clock(() -> lab));
-        return all;
+        var observer = new RaftEventSources.NodeObserver() {
+            @Override
+            public Duration keepAliveInterval() {
+                return Duration.ofMillis(300);
+            }
+
+            @Override
+            public void onFailedCall(String node) {}
+
+            @Override
+            public void onSilence(String node) {}
+        };
+        return List.of(
+                RaftEventSources.nodes(() -> lab, changes, observer),
+                RaftEventSources.messages(() -> lab),
+                RaftEventSources.clock(() -> lab, changes));
     }
 }

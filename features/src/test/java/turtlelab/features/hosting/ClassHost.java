@@ -63,6 +63,10 @@ public final class ClassHost implements AutoCloseable {
                 LINK.matcher(output()).results().findFirst().orElseThrow().group(2));
     }
 
+    ProcessHandle process() {
+        return server.toHandle();
+    }
+
     /** The server and every process whose command line or variables name its folder. */
     List<ProcessHandle> listProcesses() {
         return ProcessHandle.allProcesses()

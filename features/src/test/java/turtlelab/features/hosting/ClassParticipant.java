@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
@@ -53,9 +54,25 @@ final class ClassParticipant {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Receives the view's events, as an open page does, until the client is shut down. */
-    void watch() {
-        var _ = client.sendAsync(request("/events").build(), HttpResponse.BodyHandlers.discarding());
+    /** Receives the view's events, as a visible page does, until the result is cancelled or the client shut down. */
+    Future<?> watch() {
+        return client.sendAsync(request("/events").build(), HttpResponse.BodyHandlers.discarding());
+    }
+
+    /** Polls the command box, as a visible or hidden page does, until the client is shut down. */
+    void stayPresent() {
+        Thread.ofVirtual().name("page").start(() -> {
+            try {
+                for (long last = 0; last >= 0; ) {
+                    last = Json.read(
+                                    post("/console/poll", Map.of("after", last)).body())
+                            .path("last")
+                            .asLong(-1);
+                }
+            } catch (IOException | InterruptedException _) {
+                return;
+            }
+        });
     }
 
     private HttpRequest.Builder request(String path) {

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +32,11 @@ import turtlelab.common.fixture.UsesFixedAddresses;
 @UsesFixedAddresses
 class FullClassIT {
     private static final int SEATS = Integer.getInteger("class.seats", 20);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(20);
+
+    /** Without the longer timeouts that other tests have. */
+    private static final String SERVE =
+            "env -u ETCDCTL_DIAL_TIMEOUT -u ETCDCTL_COMMAND_TIMEOUT labctl room serve --no-open --host-labs --listen ";
 
     @TempDir
     Path folder;
@@ -43,14 +47,15 @@ class FullClassIT {
     void everyParticipantFinishesTheFirstLesson() throws Exception {
         var client = HttpClient.newHttpClient();
         var address = TestNetwork.allocate().address(1);
-        try (var host = new ClassHost(folder, "labctl room serve --no-open --host-labs --listen " + address);
+        try (var host = new ClassHost(folder, SERVE + address);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<ClassParticipant>();
             var lessons = new ArrayList<Callable<ClassParticipant>>();
             for (int seat = 1; seat <= SEATS; seat++) {
                 var participant = new ClassParticipant(client, host.link());
                 assertThat(participant.join(host.link(), "P" + seat)).contains("token");
-                participant.watch();
+                var _ = participant.watch();
+                participant.stayPresent();
                 all.add(participant);
                 var network = "127.1." + seat;
                 lessons.add(() -> {
@@ -98,14 +103,12 @@ class FullClassIT {
     }
 
     private static void measure(ClassHost host, List<ClassParticipant> all) throws Exception {
-        for (var participant : all) {
-            participant.post("/present", Map.of()); // as an open page, or its view would close
-        }
+
         var processes = host.listProcesses();
-        var before = sumCpu(processes);
-        var idle = Duration.ofSeconds(20);
-        Clock.SYSTEM.pause(idle);
-        double cores = (double) sumCpu(processes).minus(before).toMillis() / idle.toMillis();
+        Clock.SYSTEM.pause(IDLE_TIME); // the last seats have just restarted their nodes
+        var meter = new CpuMeter(processes);
+        Clock.SYSTEM.pause(IDLE_TIME);
+        double cores = meter.cores();
         var latencies = new ArrayList<Long>();
         for (var participant : all) {
             long began = Clock.SYSTEM.nanos();
@@ -125,11 +128,5 @@ class FullClassIT {
                 "PSS per seat: %d MB; of each process: %s%nidle: %.2f cores%nms for a put: %s%n",
                 total / SEATS, megabytes, cores, latencies);
         assertThat(total).as("MB that doctor estimates").isLessThan(600 + 390L * SEATS);
-    }
-
-    private static Duration sumCpu(List<ProcessHandle> processes) {
-        return processes.stream()
-                .flatMap(it -> it.info().totalCpuDuration().stream())
-                .reduce(Duration.ZERO, Duration::plus);
     }
 }

@@ -6,25 +6,27 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.common.base.ChangeSignal;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.lab.LiveLab;
 
 /** An event source that publishes changes of the lab clock's speed. */
-record ClockSource(Supplier<LiveLab> lab) implements LabEventSource {
+record ClockSource(Supplier<LiveLab> lab, ChangeSignal changes) implements LabEventSource {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        var waiter = new ChangeWaiter(changes, lab.get().time());
         LabEvent last = null;
         while (true) {
-            var now = lab.get();
-            var clock = clock(now);
+            var clock = clock(lab.get());
             if (!clock.equals(last)) {
                 last = clock;
                 listener.accept(clock);
             }
-            now.time().pause(POLL_INTERVAL);
+            waiter.await(MIN_INTERVAL, ChangeWaiter.RESYNC_INTERVAL);
         }
     }
 

@@ -1,45 +1,35 @@
 package turtlelab.labctl.slowmotion;
 
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.common.base.ChangeSignal;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.labclock.ClockSpeed;
-import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
 
-/** An event source that polls the Raft inspector of each current node, with one thread per node. */
-final class RaftStatusSource implements LabEventSource {
+/** An event source that watches the Raft inspector of each current node, with one thread per node. */
+record RaftStatusSource(Supplier<LiveLab> lab, ChangeSignal changes, RaftEventSources.NodeObserver observer)
+        implements LabEventSource {
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(250);
+    private static final Duration SSH_RECONNECT_DELAY = Duration.ofSeconds(2);
+    private static final Duration MAX_RECONNECT_DELAY = Duration.ofSeconds(10);
 
-    private static final Duration SCAN_INTERVAL = Duration.ofMillis(250);
-    private static final Duration SSH_SCAN_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
-    /** After a second without a report, the view says that the node does not respond. */
-    private static final Duration MAX_PAUSE = Duration.ofMillis(400);
-
-    private final Supplier<LiveLab> lab;
-
-    private final Consumer<String> onFailedCall;
-
-    RaftStatusSource(Supplier<LiveLab> lab, Consumer<String> onFailedCall) {
-        this.lab = lab;
-
-        this.onFailedCall = onFailedCall;
-    }
+    /** The emitter may leave out the timer of a report that comes sooner than this after another. */
+    private static final Duration SETTLE_TIME = Duration.ofMillis(260);
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         var names = new ConcurrentHashMap<String, String>();
         var threads = new HashMap<NodeSpec, Thread>();
+        var waiter = new ChangeWaiter(changes, lab.get().time());
         try {
             while (true) {
                 var now = lab.get();
@@ -49,48 +39,47 @@ final class RaftStatusSource implements LabEventSource {
                         var emitter = new RaftEventEmitter(node.name(), names, listener);
                         Runnable work = () -> followNode(now, node, emitter);
                         threads.put(
-                                node, Thread.ofVirtual().name("raft-inspector").start(work));
+                                node,
+                                Thread.ofPlatform()
+                                        .daemon()
+                                        .name("raft-inspector")
+                                        .start(work));
                     }
                 }
-                now.time().pause(now.driver() instanceof MachineDriver ? SSH_SCAN_INTERVAL : SCAN_INTERVAL);
+                waiter.await(
+                        now.driver() instanceof MachineDriver ? SSH_RECONNECT_DELAY : RECONNECT_DELAY,
+                        MAX_RECONNECT_DELAY);
             }
         } finally {
             threads.values().forEach(Thread::interrupt);
         }
     }
 
-    /** Returns when the node's daemon exits; the next scan connects to its successor. */
+    /** Returns when the node's daemon exits; a new thread connects to its successor. */
     private void followNode(LiveLab lab, NodeSpec node, RaftEventEmitter emitter) {
+        var time = lab.time();
         try (var inspector = InspectorConnection.open(lab, node)) {
-            for (var before = Optional.<RaftStatusReport>empty(); ; ) {
-                long began = lab.time().nanos();
-                inspector.send(emitter.nextRequest(began));
-                var status = await(inspector);
-                var latency = lab.time().since(began);
-                emitter.emit(status, lab.time().nanos(), lab.faultDaemon().pace() != ClockSpeed.FULL);
-                compare(node, before, status);
-                before = Optional.of(status);
-                lab.time().pause(new PollBackoff(emitter.pause(), MAX_PAUSE).after(latency));
+            var watch = new RaftStatusWatch(inspector, () -> observer.onSilence(node.name()));
+            var timeout = SETTLE_TIME;
+            long failures = -1;
+            while (true) {
+                long began = time.nanos();
+                var status = watch.await(emitter.nextRequest(began), timeout);
+                var waited = time.since(began);
+                emitter.emit(status, time.nanos(), lab.faultDaemon().pace() != ClockSpeed.FULL);
+                if (status.failures() != failures) {
+                    failures = status.failures();
+                    observer.onFailedCall(node.name());
+                }
+                timeout = waited.compareTo(SETTLE_TIME) < 0 ? SETTLE_TIME : observer.keepAliveInterval();
+                if (waited.compareTo(emitter.pause()) < 0) {
+                    time.pause(emitter.pause().minus(waited));
+                }
             }
         } catch (IOException | InterruptedException _) {
             return;
-        }
-    }
-
-    /** A report only signals these changes; other sources fetch the details. */
-    private void compare(NodeSpec node, Optional<RaftStatusReport> before, RaftStatusReport now) {
-        if (before.filter(it -> it.failures() == now.failures()).isEmpty()) {
-            onFailedCall.accept(node.name());
-        }
-    }
-
-    private RaftStatusReport await(InspectorConnection inspector) throws IOException {
-        while (true) {
-            try {
-                return inspector.receive(TIMEOUT);
-            } catch (SocketTimeoutException _) {
-                // paused; another request would only queue up
-            }
+        } finally {
+            observer.onSilence(node.name());
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageEvent;
@@ -24,7 +25,12 @@ import turtlelab.labctl.lab.LiveLab;
 record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
 
     private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
-    private static final PollBackoff BACKOFF = new PollBackoff(Duration.ofMillis(50), SLOW_INTERVAL);
+    private static final Duration BATCH_DELAY = Duration.ofMillis(50);
+
+    /** At normal speed the page draws one heartbeat for each link in this time. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(600);
+
+    private static final Duration PAUSED_INTERVAL = Duration.ofSeconds(20);
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
@@ -32,12 +38,16 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
             var held = new HashMap<Long, MessageEvent>();
             try (var control = new RelayControlClient(lab.get().faultDaemon())) {
                 while (true) {
-                    var time = lab.get().time();
-                    long began = time.nanos();
-                    var traffic = control.pollTraffic();
-                    var pause = BACKOFF.after(time.since(began));
+                    var now = lab.get();
+                    boolean isPaused = now.faultDaemon().pace() == ClockSpeed.HAND;
+                    long began = now.time().nanos();
+                    var traffic = control.awaitTraffic(isPaused ? PAUSED_INTERVAL : HEARTBEAT_INTERVAL);
                     emit(traffic, held, listener);
-                    time.pause(traffic.races() ? SLOW_INTERVAL : pause);
+                    var left = (traffic.races() ? SLOW_INTERVAL : BATCH_DELAY)
+                            .minus(now.time().since(began));
+                    if (left.isPositive()) {
+                        now.time().pause(left);
+                    }
                 }
             } catch (IOException _) { // the fault daemon is gone, and its held messages with it
                 if (!Thread.currentThread().isInterrupted()) {

@@ -28,7 +28,7 @@ final class NodeDaemon {
         try {
             var lab = new LabControlServer(System.getenv(), data);
             node = Node.start(config, lab);
-            lab.listen(node.inspector()::handle);
+            lab.listen(node.inspector()::handle, node.inspector().engine().activity());
         } catch (Exception e) {
             if (e instanceof NodeStartException) {
                 LOG.error("{}", e.getMessage());

@@ -68,7 +68,7 @@ final class TrainingCluster implements AutoCloseable {
                 Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, clock),
                 config.directories().data());
         var node = Node.start(config, lab);
-        lab.listen(node.inspector()::handle);
+        lab.listen(node.inspector()::handle, node.inspector().engine().activity());
         return node;
     }
 

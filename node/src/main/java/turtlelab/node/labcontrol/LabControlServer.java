@@ -15,12 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.labclock.LabClock;
 import turtlelab.common.labcontrol.ChallengeData;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.common.labcontrol.NodeFaults;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.node.base.TimeSource;
@@ -88,8 +90,12 @@ public final class LabControlServer {
         return challenge.isPresent() ? challenge.get() : RaftRules.STRICT;
     }
 
-    /** Listens in the locked data directory until the process exits. */
-    public void listen(Inspector inspector) {
+    /**
+     * Listens in the locked data directory until the process exits.
+     *
+     * @param activity ends the wait of a {@link LongPoll}
+     */
+    public void listen(Inspector inspector, ChangeSignal activity) {
         if (!isEnabled) {
             return;
         }
@@ -98,7 +104,10 @@ public final class LabControlServer {
             disk.changeMetadata(() -> {}); // a power loss never undoes the bootstrap
             var server = socket.listen();
             socket.file().toFile().deleteOnExit();
-            ControlSocketServer.open("lab-control", server, () -> request -> handle(request, inspector));
+            ControlSocketServer.open("lab-control", server, () -> {
+                var changes = activity.listen();
+                return line -> handle(LongPoll.awaitRequest(line, changes), inspector);
+            });
         } catch (IOException e) {
             LOG.warn(
                     "cannot open the lab control socket for disk and clock faults: {}: {}",

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
@@ -36,7 +37,7 @@ class LabControlServerTest {
     @Test
     void aNodeOutsideALabHasNoControlServer() {
         var lab = new LabControlServer(Map.of(), data);
-        lab.listen(NO_INSPECTOR);
+        lab.listen(NO_INSPECTOR, new ChangeSignal());
         assertThat(data).isEmptyDirectory();
         assertThat(lab.time()).isSameAs(TimeSource.SYSTEM);
         assertThat(lab.disk()).isSameAs(DiskLayer.PLAIN);
@@ -46,7 +47,7 @@ class LabControlServerTest {
     void theSocketIsOwnerOnlyAndReplacesAStaleOne() throws Exception {
         var socket = Files.createFile(new LabSocket(data).file());
         var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
-        lab.listen(NO_INSPECTOR);
+        lab.listen(NO_INSPECTOR, new ChangeSignal());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)))
                 .isEqualTo("rw-------");
         assertThat(LabControlServer.forward(data, A_DAY_AHEAD.line(), System.err))
@@ -103,7 +104,7 @@ class LabControlServerTest {
     @EnumSource(SafetyRule.class)
     void anOrdinaryNodeRefusesToTurnOffARule(SafetyRule rule) {
         var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
-        lab.listen(NO_INSPECTOR);
+        lab.listen(NO_INSPECTOR, new ChangeSignal());
 
         assertThatThrownBy(() -> new LabSocket(data).send(ChallengeData.RULE_OFF + rule))
                 .hasMessageContaining("only in the lab of a challenge");
@@ -114,7 +115,7 @@ class LabControlServerTest {
     void aChallengeKeepsAllRulesUntilItsSocketTurnsOneOff() throws IOException {
         new ChallengeData(data).mark();
         var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
-        lab.listen(NO_INSPECTOR);
+        lab.listen(NO_INSPECTOR, new ChangeSignal());
         assertThat(lab.rules().mayCommit(2, 4)).isFalse();
 
         new LabSocket(data).send(ChallengeData.RULE_OFF + SafetyRule.OWN_TERM_COMMIT);

@@ -45,6 +45,11 @@ public final class EventStreams {
         return present > 0 ? Duration.ZERO : Duration.between(lastLeft, clock.instant());
     }
 
+    /** Notes a page without a stream, such as a hidden tab. */
+    synchronized void markPresent() {
+        lastLeft = clock.instant();
+    }
+
     private void follow(Optional<String> last, OutputStream out) throws IOException, InterruptedException {
         for (var after = last; ; ) {
             var frame = feed.next(after);

@@ -63,8 +63,12 @@ public record ViewBackend(
         // Not a plain read: a typed line may hold a password.
         routes.change(
                 "/console/poll",
-                (body, http) -> WebRoutes.sendJson(
-                        http, of.apply(http).console.poll(body.path("after").asLong())));
+                (body, http) -> WebRoutes.sendJson(http, of.apply(http).pollConsole(body)));
+    }
+
+    private CommandConsole.Update pollConsole(JsonNode body) throws InterruptedException {
+        streams.markPresent();
+        return console.poll(body.path("after").asLong());
     }
 
     private void cancel(JsonNode body) {

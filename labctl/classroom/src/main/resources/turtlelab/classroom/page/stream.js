@@ -13,6 +13,13 @@ const IDLE_TIMEOUT = 3000;
 const PAUSES = [500, 1000, 2000, 4000];
 const MAX_PAUSE = 5000;
 
+/** Resolves once the tab is visible. */
+async function untilShown() {
+  while (document.hidden) {
+    await new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
+  }
+}
+
 export class Stream {
   journal = new Journal();
   /**
@@ -24,6 +31,8 @@ export class Stream {
   #lastId = "";
   #heard = 0;
   #failures = 0;
+  /** Whether the connection was closed because the tab is hidden. */
+  #isSuspended = false;
 
   /** The server's time; frozen while disconnected. */
   now() {
@@ -34,13 +43,15 @@ export class Stream {
     return this.#clock.late(performance.now());
   }
 
-  /** Never ends. */
+  /** Never ends. A hidden tab has no connection, and resumes after its last event when it is shown. */
   async follow() {
     for (;;) {
+      await untilShown();
       const why = await this.#listen().then(
         () => "",
         (failure) => (failure instanceof Refusal ? failure.message : ""),
       );
+      if (this.#isSuspended) continue;
       this.lost = { since: this.#heard, why };
       const pause = PAUSES[this.#failures++] ?? MAX_PAUSE;
       await new Promise((resolve) => setTimeout(resolve, pause));
@@ -49,6 +60,12 @@ export class Stream {
 
   async #listen() {
     const line = new AbortController();
+    this.#isSuspended = false;
+    const suspend = () => {
+      this.#isSuspended = true;
+      line.abort();
+    };
+    document.addEventListener("visibilitychange", suspend, { signal: line.signal });
     let watchdog = setTimeout(() => line.abort(), IDLE_TIMEOUT);
     try {
       const headers = this.#lastId ? { "Last-Event-ID": this.#lastId } : undefined;

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.time.Duration;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labcontrol.ControlConnection;
+import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
 import turtlelab.labctl.lab.FaultDaemonProcess;
@@ -23,6 +25,7 @@ public final class RelayControlClient implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ControlConnection connection;
+    private boolean canWatch = true;
 
     /** Whether the request succeeded, and the queue's state after it. */
     record Response(boolean done, MessageHoldQueue.State state) {}
@@ -56,9 +59,18 @@ public final class RelayControlClient implements Closeable {
     }
 
     /**
-     * Returns new traffic. The first call subscribes to the relays, until this client is closed.
+     * Returns new traffic as soon as it is more than heartbeats, or else after the timeout. A daemon of an earlier
+     * release answers at once. The first call subscribes to the relays, until this client is closed.
      */
-    public TrafficObserver.Update pollTraffic() throws IOException {
+    public TrafficObserver.Update awaitTraffic(Duration timeout) throws IOException {
+        if (canWatch) {
+            connection.send(new LongPoll(timeout, POLL_TRAFFIC).line());
+            var response = connection.receive(timeout.plus(TIMEOUT));
+            if (!response.equals(ControlSocketServer.NOT_UNDERSTOOD)) {
+                return ControlConnection.parse(response, TrafficObserver.Update.class);
+            }
+            canWatch = false;
+        }
         connection.send(POLL_TRAFFIC);
         return connection.receive(TrafficObserver.Update.class, TIMEOUT);
     }

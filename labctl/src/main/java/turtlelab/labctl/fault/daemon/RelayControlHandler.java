@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labcontrol.ControlConnection;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
 import turtlelab.labctl.lab.FaultDaemonProcess;
@@ -17,11 +19,13 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
 
     private final MessageHoldQueue holdQueue;
     private final ReconcileTimer timer;
+    private final ChangeSignal.Listener news;
     private TrafficObserver.@Nullable Subscription subscription;
 
     private RelayControlHandler(MessageHoldQueue holdQueue, ReconcileTimer timer) {
         this.timer = timer;
         this.holdQueue = holdQueue;
+        news = holdQueue.observer().news().listen();
     }
 
     /** Serves on the fault daemon's socket until the daemon exits. */
@@ -33,7 +37,8 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
     }
 
     @Override
-    public String handle(String request) throws IOException {
+    public String handle(String line) throws IOException {
+        var request = LongPoll.awaitRequest(line, news);
         if (request.equals(FaultDaemonProcess.WAKE)) {
             timer.wake();
             return LabSocket.DONE;

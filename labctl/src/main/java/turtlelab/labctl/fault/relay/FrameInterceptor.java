@@ -3,7 +3,6 @@ package turtlelab.labctl.fault.relay;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -13,8 +12,6 @@ import java.util.function.Supplier;
  * keep the link alive.
  */
 final class FrameInterceptor implements RelayPump.Handler {
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final RelaySink sink;
     private final MessageHoldQueue holdQueue;
@@ -77,11 +74,15 @@ final class FrameInterceptor implements RelayPump.Handler {
     }
 
     private void publish(PeerMessageHeader header) {
-        if (meter.sample(header, scanner.size())) {
+        boolean isRoutine = PeerMessageHeader.isRoutine(header.kind());
+        if (isRoutine ? meter.sampleRoutine(header, scanner.size()) : meter.sample(header, scanner.size())) {
             var message = observer.newEvent(meter.link(), header);
             var faults = sink.faults();
             long arrives = message.sent() + faults.delay().toMillis();
             observer.publish(faults.cut() ? message.lost() : message.passed(arrives));
+            if (!isRoutine) {
+                observer.news().signal();
+            }
         }
     }
 
@@ -118,8 +119,9 @@ final class FrameInterceptor implements RelayPump.Handler {
 
     private void drainAll() {
         try {
+            var changes = holdQueue.changes().listen();
             do {
-                observer.time().pause(POLL_INTERVAL);
+                var _ = changes.await(holdQueue.timeUntilDue(meter));
             } while (drain());
         } catch (IOException | InterruptedException _) { // the connection closed, which its pumps detect
             holdQueue.dropAll(meter);

@@ -3,6 +3,7 @@ package turtlelab.labctl.fault.relay;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
 
 /** The current faults of all links, shared by their connections. Thread-safe. */
@@ -11,6 +12,7 @@ public final class LinkFaultTable {
     private final Clock time;
     private final RandomGenerator random;
     private final Map<RelayLink, Long> busyUntil = new HashMap<>();
+    private final ChangeSignal changes = new ChangeSignal();
     private volatile Map<RelayLink, LinkFaults> faults = Map.of();
 
     public LinkFaultTable(Clock time, RandomGenerator random) {
@@ -20,7 +22,14 @@ public final class LinkFaultTable {
 
     /** Replaces the table; links that are not listed have no faults. */
     public void set(Map<RelayLink, LinkFaults> next) {
-        faults = Map.copyOf(next);
+        if (!faults.equals(next)) {
+            faults = Map.copyOf(next);
+            changes.signal();
+        }
+    }
+
+    ChangeSignal changes() {
+        return changes;
     }
 
     Clock time() {

@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
 
@@ -21,6 +22,10 @@ public final class MessageHoldQueue {
     private static final int MAX_MESSAGES = 1000;
     private static final long MAX_BYTES = 32 << 20;
 
+    /** A forgotten pause ends by itself, which nothing signals. */
+    private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private final ChangeSignal changes = new ChangeSignal();
     private final LabClock clock;
     private final TrafficObserver observer;
     private final NavigableMap<Long, QueuedMessage> queue = new TreeMap<>();
@@ -159,6 +164,21 @@ public final class MessageHoldQueue {
         return cut ? List.of() : due.stream().map(QueuedMessage::frame).toList();
     }
 
+    /** Signalled when a message gets a delivery time or is dropped. */
+    ChangeSignal changes() {
+        return changes;
+    }
+
+    /** How long the writer of this connection may sleep, unless the queue changes. */
+    synchronized Duration timeUntilDue(TrafficMeter meter) {
+        long now = observer.time().nanos();
+        return Duration.ofNanos(of(meter)
+                .filter(it -> !it.isHeld())
+                .mapToLong(it -> it.due() - now)
+                .min()
+                .orElse(CLOCK_CHECK_INTERVAL.toNanos()));
+    }
+
     synchronized boolean hasQueued(TrafficMeter meter) {
         return of(meter).findAny().isPresent();
     }
@@ -179,6 +199,7 @@ public final class MessageHoldQueue {
         var clockSpeed = clock.speed();
         if (clockSpeed != currentPace) {
             currentPace = clockSpeed;
+            observer.news().signal();
             List.copyOf(queue.values()).forEach(this::reschedule);
         }
     }
@@ -213,6 +234,7 @@ public final class MessageHoldQueue {
         var event = queued.event().passed(observer.now() + delay.toMillis());
         long due = observer.time().nanos() + delay.toNanos();
         store(new QueuedMessage(queued.meter(), queued.frame(), event, due, queued.shown()));
+        changes.signal();
     }
 
     private void store(QueuedMessage queued) {
@@ -223,6 +245,7 @@ public final class MessageHoldQueue {
     private void drop(QueuedMessage queued) {
         remove(queued);
         publish(queued.event().lost(), queued.shown());
+        changes.signal();
     }
 
     private void remove(QueuedMessage queued) {
@@ -233,6 +256,7 @@ public final class MessageHoldQueue {
     private void publish(MessageEvent event, boolean shown) {
         if (shown) {
             observer.publish(event);
+            observer.news().signal();
         }
     }
 }

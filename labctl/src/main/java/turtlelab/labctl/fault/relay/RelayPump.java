@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.ChangeWaiter;
 
 /**
  * The copy loop for one direction of a connection. Without faults its thread writes what it reads.
@@ -21,7 +22,6 @@ final class RelayPump implements RelaySink {
     private static final int BUFFER = 32 << 10;
     private static final int WINDOW = 1 << 20;
     private static final int OVERHEAD = 64;
-    private static final long POLL_NANOS = 5_000_000;
 
     /** A bandwidth-limited link delivers this many chunks per second. */
     private static final int CHUNKS_PER_SECOND = 20;
@@ -146,14 +146,15 @@ final class RelayPump implements RelaySink {
 
     /** Waits until this time; longer while the link is cut, shorter if it is healed. */
     private void await(long dueNanos) throws InterruptedException {
+        var changes = faultTable.changes().listen();
         while (!isHealthy()) {
             long left = faultTable.get(link.get()).cut()
-                    ? POLL_NANOS
+                    ? ChangeWaiter.RESYNC_INTERVAL.toNanos()
                     : dueNanos - faultTable.time().nanos();
             if (left <= 0) {
                 return;
             }
-            faultTable.time().pause(Duration.ofNanos(Math.min(left, POLL_NANOS)));
+            var _ = changes.await(Duration.ofNanos(left));
         }
     }
 

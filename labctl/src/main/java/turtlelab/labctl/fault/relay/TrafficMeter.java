@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ final class TrafficMeter {
 
     private final Supplier<RelayLink> link;
     private final AtomicInteger allowance = new AtomicInteger(BURST);
+    private final AtomicBoolean hasShownRoutine = new AtomicBoolean();
     private final AtomicLong bytes = new AtomicLong();
     private final Map<String, AtomicLong> kinds = new ConcurrentHashMap<>();
 
@@ -42,14 +44,28 @@ final class TrafficMeter {
             allowance.decrementAndGet();
             return true;
         }
+        countMessage(header, size);
+        return false;
+    }
+
+    /** The same for a heartbeat at normal speed. One is published for each read, and it displaces no other message. */
+    boolean sampleRoutine(PeerMessageHeader header, int size) {
+        if (!hasShownRoutine.getAndSet(true)) {
+            return true;
+        }
+        countMessage(header, size);
+        return false;
+    }
+
+    private void countMessage(PeerMessageHeader header, int size) {
         kinds.computeIfAbsent(header.kind(), _ -> new AtomicLong()).incrementAndGet();
         count(size);
-        return false;
     }
 
     /** Returns and resets the counts, and allows this many more messages to be published. */
     Optional<TrafficObserver.Flow> read(int more) {
         allowance.updateAndGet(left -> Math.min(BURST, left + more));
+        hasShownRoutine.set(false);
         long passed = bytes.getAndSet(0);
         if (passed == 0) {
             return Optional.empty();

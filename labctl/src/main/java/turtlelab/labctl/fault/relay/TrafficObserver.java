@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
 
 /** A publisher of the traffic through all relays. Nothing is counted without subscribers. */
@@ -27,6 +28,7 @@ public final class TrafficObserver {
     private final Set<TrafficMeter> meters = ConcurrentHashMap.newKeySet();
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
+    private final ChangeSignal news = new ChangeSignal();
     private long readAt;
 
     /** The totals of a link's traffic that was not published message by message. */
@@ -79,6 +81,11 @@ public final class TrafficObserver {
         var subscription = new Subscription();
         subscriptions.add(subscription);
         return subscription;
+    }
+
+    /** Signalled when subscribers should poll at once. Flows, and heartbeats at normal speed, can wait. */
+    public ChangeSignal news() {
+        return news;
     }
 
     boolean hasSubscribers() {

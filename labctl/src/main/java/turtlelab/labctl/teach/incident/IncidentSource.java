@@ -11,26 +11,36 @@ import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentReport;
 import turtlelab.classroom.incident.IncidentScore;
 import turtlelab.classroom.incident.WrappedText;
+import turtlelab.common.base.ChangeSignal;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
-/** An event source that publishes a lab's incident every second. It contacts no node. */
+/** An event source that publishes a lab's incident, every second while it is open. It contacts no node. */
 public final class IncidentSource implements LabEventSource {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final IncidentStore store;
+    private final ChangeSignal changes;
 
     public IncidentSource(LabFolder folder) {
+        this(folder, new ChangeSignal());
+    }
+
+    /** A source that is signalled when an incident may have begun. */
+    public IncidentSource(LabFolder folder, ChangeSignal changes) {
+        this.changes = changes;
         store = new IncidentStore(folder);
     }
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        var waiter = new ChangeWaiter(changes, Clock.SYSTEM);
         while (true) {
             listener.accept(new LabEvent.Pager(current()));
-            Clock.SYSTEM.pause(POLL_INTERVAL);
+            waiter.await(POLL_INTERVAL, store.isOpen() ? POLL_INTERVAL : ChangeWaiter.RESYNC_INTERVAL);
         }
     }
 

@@ -10,22 +10,25 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.base.ChangeSignal;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.base.Clock;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /** An event source that lists the built-in lessons and incidents, and which lessons are done. */
-public record CourseSource(LabFolder folder, ProgramLocator programs) implements LabEventSource {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+public record CourseSource(LabFolder folder, ProgramLocator programs, ChangeSignal changes) implements LabEventSource {
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         var lessons = list(BuiltInLessons.of(programs));
         var incidents = list(BuiltInLessons.incidents(programs));
         var store = new ProgressStore(folder);
+        var waiter = new ChangeWaiter(changes, Clock.SYSTEM);
         while (true) {
             listener.accept(new LabEvent.Course(lessons, incidents, store.finished()));
-            Clock.SYSTEM.pause(POLL_INTERVAL);
+            waiter.await(MIN_INTERVAL, ChangeWaiter.RESYNC_INTERVAL);
         }
     }
 

@@ -112,7 +112,8 @@ public final class IncidentStore {
         }
     }
 
-    private Path file() {
+    /** The file of the open incident. */
+    public Path file() {
         return path().resolve("shift.json");
     }
 

@@ -1,7 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import turtlelab.classroom.lesson.LessonStep.LiveQuestion;
 import turtlelab.classroom.lesson.MarkdownHtml;
 import turtlelab.classroom.lesson.StepTools;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
@@ -24,20 +24,24 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.teach.command.ShortPaths;
 
-/** An event source that publishes the learner's progress every second. */
+/** An event source that publishes the learner's progress. It checks the step when something has happened. */
 public final class LessonSource implements LabEventSource {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final ProgressStore store;
     private final LessonChecker checker;
     private final UnaryOperator<String> paths;
+    private final Supplier<Optional<LiveLab>> lab;
+    private final CheckTrigger trigger;
+    private Optional<LessonSession> unmetStep = Optional.empty();
 
     public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab) {
-        this(folder, lab, false);
+        this(folder, lab, false, new ChangeSignal());
     }
 
     /** A source whose texts name files as the command box does, if the participant has no terminal. */
-    public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab, boolean isHosted) {
+    public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab, boolean isHosted, ChangeSignal changes) {
+        this.lab = lab;
+        trigger = new CheckTrigger(changes, Clock.SYSTEM);
         var scratch = new ProgressStore(folder).scratch().toString();
         paths = it ->
                 isHosted ? ShortPaths.apply(it, scratch, folder.certificates().toString()) : it;
@@ -49,13 +53,21 @@ public final class LessonSource implements LabEventSource {
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         while (true) {
             poll().ifPresent(listener);
-            Clock.SYSTEM.pause(POLL_INTERVAL);
+            var live = lab.get();
+            if (unmetStep.isPresent() && live.isPresent()) {
+                trigger.awaitProgress(
+                        unmetStep.get().lesson(), unmetStep.get().progress().step(), live.get());
+            } else {
+                trigger.awaitChange();
+            }
         }
     }
 
     Optional<LabEvent> poll() throws InterruptedException {
         try {
-            return Optional.of(checker.check().map(this::event).orElseGet(this::none));
+            var session = checker.check();
+            unmetStep = session.filter(it -> !it.unmet().isEmpty());
+            return Optional.of(session.map(this::event).orElseGet(this::none));
         } catch (InvalidLessonException | LabException | UncheckedIOException _) {
             return Optional.empty(); // a lesson or a lab is being replaced concurrently
         }

@@ -101,6 +101,11 @@ public final class ProgressStore {
         }
     }
 
+    /** The files that change when the learner or the trainer acts, in any process. */
+    public List<Path> listChangingFiles() {
+        return List.of(path.resolve(PROGRESS), path.resolve("notice"), history().file());
+    }
+
     Path logCursors() {
         return path.resolve("log-cursors.json");
     }

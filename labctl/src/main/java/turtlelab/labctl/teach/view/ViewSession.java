@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +28,10 @@ import turtlelab.labctl.teach.command.LabWorkspace;
 import turtlelab.labctl.teach.console.TypedCommandRunner;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.CourseSource;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 import turtlelab.labctl.teach.lesson.LessonSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
+import turtlelab.labctl.teach.view.source.LabChanges;
 import turtlelab.labctl.teach.view.source.LabMonitor;
 
 /** One run of {@code labctl view}: it observes a lab, and decides when to exit. */
@@ -46,6 +49,7 @@ public final class ViewSession implements AutoCloseable {
     private final LabActionExecutor actions;
     private final Supplier<Path> recordingFile;
     private final RunRecording recording;
+    private final LabChanges changes = new LabChanges();
     private Optional<LabMonitor> observer = Optional.empty();
     private Optional<LiveLab> lab = Optional.empty();
     private Optional<Long> lastInUse = Optional.empty();
@@ -72,17 +76,20 @@ public final class ViewSession implements AutoCloseable {
                 HEARTBEAT,
                 eventLog.andThen(it -> recording.add(it, journal().view())));
         journal.restore(eventLog.read(wall.instant()));
-        actions = new LabActionExecutor(journal, this::endpoint, this::run);
+        actions = new LabActionExecutor(journal, this::endpoint, this::runAndSignal);
     }
 
     /** Starts observing, which keeps a small machine busy for a moment. */
     public void begin() {
         var folder = workspace.folder();
         var sources = List.of(
-                new LessonSource(folder, this::currentLab, confined.isPresent()),
-                new CourseSource(folder, workspace.session().context().programLocator()),
-                new IncidentSource(folder));
-        observer = Optional.of(new LabMonitor(this::currentLab, journal, time, sources));
+                new LessonSource(folder, this::currentLab, confined.isPresent(), changes.any()),
+                new CourseSource(folder, workspace.session().context().programLocator(), changes.setup()),
+                new IncidentSource(folder, changes.setup()));
+        var files = new ArrayList<>(new ProgressStore(folder).listChangingFiles());
+        files.add(folder.path());
+        files.add(new IncidentStore(folder).file());
+        observer = Optional.of(new LabMonitor(this::currentLab, journal, time, sources, changes, files));
     }
 
     public EventJournal journal() {
@@ -117,6 +124,15 @@ public final class ViewSession implements AutoCloseable {
     private String endpoint(String name) {
         var live = currentLab().orElseGet(workspace.finder()::existing);
         return live.endpoint(live.spec().node(name));
+    }
+
+    /** The effect of a button is shown without waiting for the next scan of the lab's files. */
+    private LabActionExecutor.RunResult runAndSignal(List<String> args) {
+        try {
+            return run(args);
+        } finally {
+            changes.signalSetup();
+        }
     }
 
     private LabActionExecutor.RunResult run(List<String> args) {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import turtlelab.common.base.ChangeSignal;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Consensus;
@@ -60,6 +61,8 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicLong arrivals = new AtomicLong();
+    private final ActivityDetector detector = new ActivityDetector();
+    private final ChangeSignal activity = new ChangeSignal();
     private volatile boolean stopping;
     private volatile boolean closed;
     private volatile RaftStatus status;
@@ -151,6 +154,11 @@ public final class RaftConsensus implements Consensus, MessageSink {
         var inspection = new CompletableFuture<Inspection>();
         inbox.offerMessage(new EngineEvent.Inspect(() -> inspection.complete(inspectNow(entries))));
         return inspection;
+    }
+
+    /** Signalled when an {@link #inspect} may show something new. */
+    public ChangeSignal activity() {
+        return activity;
     }
 
     /** Lets the election timer expire now, unless the engine is overloaded. */
@@ -248,21 +256,30 @@ public final class RaftConsensus implements Consensus, MessageSink {
         for (int i = 0; i < ticks; i++) {
             loop.handle(EngineEvent.TICK);
         }
+        boolean isSlowed = runtime.time().isSlowed();
         if (ticks > 0) {
-            flush();
+            boolean hasNewRole = flush();
             publish();
+            if (detector.onTicks(ticks, loop.isLeader()) || hasNewRole || isSlowed) {
+                activity.signal();
+            }
         }
         inbox.drain(events, BATCH);
         if (events.isEmpty()) {
             inbox.await(ticker.sleepNanos(outdated ? 1 : loop.ticksUntilDue()));
             return;
         }
+        boolean isActive = detector.onEvents(events, status.term(), isSlowed);
         events.forEach(loop::handle);
         events.clear();
         outdated = true;
-        // Do not wait for the next tick to publish in slow motion or after an idle sleep.
-        if (flush() || ticks > 1 || runtime.time().isSlowed()) {
+        boolean hasNewRole = flush();
+        // Do not wait for the next tick to publish in slow motion, or if an idle node would have to wake for it.
+        if (hasNewRole || ticks > 1 || isSlowed || !isActive) {
             publish();
+        }
+        if (isActive || hasNewRole) {
+            activity.signal();
         }
     }
 

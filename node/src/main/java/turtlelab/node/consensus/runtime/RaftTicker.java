@@ -44,13 +44,14 @@ final class RaftTicker {
 
     /**
      * Returns how long the thread may sleep, in real nanoseconds. Slow motion may end at any
-     * moment, so it is polled at the normal tick rate.
+     * moment, so the thread sleeps as long as it would at normal speed, and at least for a tick.
      *
      * @param ticks the first tick that must be on time; 1 is the next
      */
     long sleepNanos(int ticks) {
         skipped = Math.clamp(ticks, 1, MAX_SLEEP_TICKS) - 1;
-        return time.isSlowed() ? tickNanos : next + skipped * tickNanos - now();
+        long left = next + skipped * tickNanos - now();
+        return time.isSlowed() ? Math.max(tickNanos, left) : left;
     }
 
     /** The time to the next tick on the cluster clock; negative if overdue. */

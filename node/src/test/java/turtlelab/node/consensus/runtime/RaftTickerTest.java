@@ -63,9 +63,12 @@ final class RaftTickerTest {
     }
 
     @Test
-    void slowMotionIsPolledAtTheNormalTickRate() {
+    void slowMotionSleepsUntilWorkCouldBeDueAndAtLeastForATick() {
         time.slowed = true;
-        assertThat(sleepTime(15)).isEqualTo(TICK);
+        time.advance(ofMillis(9));
+
+        assertThat(sleepTime(15)).isEqualTo(ofMillis(141));
+        assertThat(sleepTime(1)).isEqualTo(TICK);
     }
 
     private Duration sleepTime(int ticks) {

@@ -7,6 +7,9 @@
 const ENTRIES_KEPT = 64;
 const KEYS_KEPT = 50;
 const SAMPLES_KEPT = 60;
+/** The milliseconds without a heartbeat after which a node reports its timer, and by which that has arrived. */
+const HEARTBEAT_OVERDUE = 130;
+const UNREPORTED_MILLIS = 200;
 const HELD_KEPT = 200;
 const SENT_KEPT = 40;
 const ANNOUNCED = new Set(["commit", "election", "node", "fault", "members"]);
@@ -118,12 +121,15 @@ export function timerLeft(state, name, time) {
 }
 
 /**
- * @param {{left: number, at: number}} event
+ * @param {{left: number, length: number, at: number}} event
  * @param {number} rate
  * @param {number} time
  */
 function leftAt(event, rate, time) {
-  return Math.max(0, event.left - Math.max(0, time - event.at) * rate);
+  const passed = Math.max(0, time - event.at) * rate;
+  // At normal speed a node reports no heartbeat that resets its timer, but it reports a missing one.
+  const isKeptReset = rate === 1 && event.length - event.left < HEARTBEAT_OVERDUE;
+  return Math.max(0, event.left - (isKeptReset ? Math.min(passed, UNREPORTED_MILLIS) : passed));
 }
 
 /**

@@ -18,18 +18,20 @@ final class ClusterLabels {
         this.listener = listener;
     }
 
-    /** Probes the cluster if it may be split or has been, and announces a new cause. */
-    void update(LiveLab lab, boolean isSuspect) throws InterruptedException {
+    /** Probes the cluster if it may be split or has been, and announces a new cause. Returns whether it changed. */
+    boolean update(LiveLab lab, boolean isSuspect) throws InterruptedException {
         if (!isSuspect && split.isEmpty()) {
-            return;
+            return false;
         }
         var before = split.map(ClusterSplit::cause);
         var now = LabProvider.of(lab).probeRoles().split();
         split = now;
-        if (now.isPresent() && !before.equals(now.map(ClusterSplit::cause))) {
+        boolean hasChanged = !before.equals(now.map(ClusterSplit::cause));
+        if (now.isPresent() && hasChanged) {
             listener.accept(new LabEvent.Moment(
                     LabEvent.Topic.NOTE, Optional.empty(), now.get().cause() + "; `labctl status` names the repair"));
         }
+        return hasChanged;
     }
 
     /**

@@ -1,5 +1,6 @@
 package turtlelab.labctl.teach.view.source;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,32 +15,52 @@ import turtlelab.labctl.lab.LiveLab;
 
 /** A monitor that feeds a journal from a lab directory, where labs may be created and destroyed. */
 public final class LabMonitor implements AutoCloseable {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+    private static final Duration LAB_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration SCAN_INTERVAL = Duration.ofMillis(300);
+    private static final Duration UNREAD_SCAN_INTERVAL = Duration.ofSeconds(1);
     private static final Duration FIRST_POLL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<Optional<LiveLab>> currentLab;
     private final EventJournal journal;
 
     private final PollerGroup pollers;
+    private final LabChanges changes;
+    private final LabFileScanner scanner;
     private final CountDownLatch firstPoll = new CountDownLatch(1);
     private Optional<LabWatcher> watcher = Optional.empty();
     private Optional<String> lastCreated = Optional.empty();
 
-    /**
-     * Starts polling.
-     *
-     * @param extraSources additional sources that need no lab
-     */
+    /** Starts a monitor whose additional sources need no signals. */
     public LabMonitor(
             Supplier<Optional<LiveLab>> currentLab,
             EventJournal journal,
             Clock time,
             List<LabEventSource> extraSources) {
+        this(currentLab, journal, time, extraSources, new LabChanges(), List.of());
+    }
+
+    /**
+     * Starts observing.
+     *
+     * @param extraSources additional sources that need no lab
+     * @param extraFiles the files and folders whose changes concern those sources, or announce a lab
+     */
+    public LabMonitor(
+            Supplier<Optional<LiveLab>> currentLab,
+            EventJournal journal,
+            Clock time,
+            List<LabEventSource> extraSources,
+            LabChanges changes,
+            List<Path> extraFiles) {
+        this.changes = changes;
+        scanner = new LabFileScanner(extraFiles);
         this.currentLab = currentLab;
         this.journal = journal;
 
         pollers = new PollerGroup(time);
-        pollers.add("lab", this::poll);
+        pollers.addOnChange("lab", changes.setup(), MIN_INTERVAL, this::poll);
+        pollers.add("files", this::scan);
         extraSources.forEach(source -> pollers.add(afterFirstPoll(source), journal::publish));
     }
 
@@ -49,6 +70,14 @@ public final class LabMonitor implements AutoCloseable {
             var _ = firstPoll.await(FIRST_POLL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
             source.follow(listener);
         };
+    }
+
+    private synchronized Duration scan() {
+        if (scanner.scan(watcher.map(LabWatcher::lab))) {
+            changes.signalSetup();
+        }
+        watcher.ifPresent(LabWatcher::tick);
+        return journal.hasReaders() ? SCAN_INTERVAL : UNREAD_SCAN_INTERVAL;
     }
 
     private Duration poll() {
@@ -70,13 +99,13 @@ public final class LabMonitor implements AutoCloseable {
             journal.publish(new LabEvent.Members(List.of()));
             journal.publish(new LabEvent.Faults(List.of()));
             journal.publish(new LabEvent.Clock(1, false, ""));
-            return POLL_INTERVAL;
+            return isReplaced ? MIN_INTERVAL : LAB_INTERVAL;
         }
         if (watcher.isEmpty()) {
-            watcher = Optional.of(new LabWatcher(lab.get(), journal));
+            watcher = Optional.of(new LabWatcher(lab.get(), journal, changes));
         }
         watcher.get().follow(lab.get());
-        return POLL_INTERVAL;
+        return LAB_INTERVAL;
     }
 
     private synchronized void stop() {

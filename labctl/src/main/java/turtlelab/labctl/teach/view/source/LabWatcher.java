@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.drivers.api.NodeSpec;
@@ -19,14 +20,16 @@ import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.RaftEventSources;
 import turtlelab.labctl.slowmotion.RuleSwitch;
 
-/** The set of pollers for one lab, from its creation until it is destroyed. */
-final class LabWatcher implements AutoCloseable {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
+/** The set of sources for one lab, from its creation until it is destroyed. */
+final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
+    private static final Duration FAULTS_INTERVAL = Duration.ofMillis(150);
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(400);
-    private static final Duration IDLE_MEMBERS_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration KEEPALIVE_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration UNREAD_KEEPALIVE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SPLIT_INTERVAL = Duration.ofSeconds(1);
 
     private final EventJournal journal;
+    private final LabChanges changes;
 
     private final Map<String, NodeWatcher> nodes = new ConcurrentHashMap<>();
     private final Map<Long, String> names = new ConcurrentHashMap<>();
@@ -35,11 +38,11 @@ final class LabWatcher implements AutoCloseable {
     private final KeyWatcher keys;
     private final ClusterLabels clusters;
     private volatile LiveLab lab;
-    private boolean isRead;
-    private Optional<Long> membersPolledAt = Optional.empty();
-    private List<Long> appliedAtPoll = List.of();
+    private boolean followsMessages;
+    private volatile boolean isRead = true;
 
-    LabWatcher(LiveLab lab, EventJournal journal) {
+    LabWatcher(LiveLab lab, EventJournal journal, LabChanges changes) {
+        this.changes = changes;
 
         this.lab = lab;
         this.journal = journal;
@@ -47,14 +50,19 @@ final class LabWatcher implements AutoCloseable {
         clusters = new ClusterLabels(journal::publish);
         forReaders = new PollerGroup(lab.time());
         always = new PollerGroup(lab.time());
-        publishLab(lab); // before any poller publishes
-        always.add(RaftEventSources.clock(() -> this.lab), journal::publish);
-        always.add("faults", this::readFaults);
-        always.add("members", this::pollMembersIfDue);
-        always.add("split", this::checkSplit);
+        follow(lab); // before any other source publishes
+        always.add(RaftEventSources.clock(this::lab, changes.setup()), journal::publish);
+        always.add(RaftEventSources.nodes(this::lab, changes.setup(), this), this::onEvent);
+        always.addOnChange("faults", changes.setup(), FAULTS_INTERVAL, this::readFaults);
+        always.addOnChange("members", changes.any(), MEMBERS_INTERVAL, this::pollMembers);
+        always.addOnChange("split", changes.any(), SPLIT_INTERVAL, this::checkSplit);
     }
 
-    /** Adjusts the pollers to the current lab, and to whether the journal has readers. */
+    LiveLab lab() {
+        return lab;
+    }
+
+    /** Adjusts the sources to the current lab. */
     void follow(LiveLab now) {
         lab = now;
         var current = namesIn(now);
@@ -64,11 +72,18 @@ final class LabWatcher implements AutoCloseable {
             }
         }
         publishLab(now);
+        var shared = new NodeWatcher.Shared(this::lab, names, clusters, changes, () -> isRead, this::publish);
         for (var node : now.spec().nodes()) {
-            nodes.computeIfAbsent(
-                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, clusters, journal::publish));
+            nodes.computeIfAbsent(node.name(), _ -> new NodeWatcher(shared, node));
         }
+        tick();
+    }
+
+    /** Does the work that depends on passing time, and on whether the journal has readers. It contacts no node. */
+    void tick() {
+        nodes.values().forEach(it -> it.health().report());
         serveReaders();
+        watchKeys();
     }
 
     private void publishLab(LiveLab now) {
@@ -85,17 +100,21 @@ final class LabWatcher implements AutoCloseable {
 
     private void serveReaders() {
         boolean wasRead = isRead;
+        isRead = journal.hasReaders();
+        if (isRead && !wasRead) {
+            changes.signalSetup();
+        }
         // In slow motion each message matters, also for a page that is opened later.
-        isRead = journal.hasReaders() || journal.view().rate() < 1;
-        if (!isRead) {
+        boolean needsMessages = isRead || journal.view().rate() < 1;
+        if (!needsMessages) {
             forReaders.close();
-            keys.close();
-            return;
+        } else if (!followsMessages) {
+            forReaders.add(RaftEventSources.messages(this::lab), this::onEvent);
         }
-        if (!wasRead) {
-            RaftEventSources.sources(() -> lab, this::onFailedRpcs)
-                    .forEach(source -> forReaders.add(source, this::onEvent));
-        }
+        followsMessages = needsMessages;
+    }
+
+    private void watchKeys() {
         if (keys.watched().flatMap(this::revision).isEmpty()) {
             lab.spec().nodes().stream()
                     .filter(node -> revision(node.name()).isPresent())
@@ -113,15 +132,44 @@ final class LabWatcher implements AutoCloseable {
         return Optional.ofNullable(nodes.get(name)).map(NodeWatcher::health);
     }
 
-    private void onFailedRpcs(String name) {
+    @Override
+    public Duration keepAliveInterval() {
+        return isRead ? KEEPALIVE_INTERVAL : UNREAD_KEEPALIVE_INTERVAL;
+    }
+
+    @Override
+    public void onSilence(String name) {
+        if (health(name).filter(NodeHealthTracker::onInspectorSilent).isPresent()) {
+            changes.signalSetup();
+        }
+    }
+
+    @Override
+    public void onFailedCall(String name) {
         Optional.ofNullable(nodes.get(name)).ifPresent(NodeWatcher::signalFailures);
     }
 
     private void onEvent(LabEvent event) {
         if (event instanceof LabEvent.Role role) {
-            health(role.name()).ifPresent(it -> it.onRole(role));
+            if (health(role.name()).filter(it -> it.onRole(role)).isPresent()) {
+                changes.signalSetup();
+            }
         } else {
-            journal.publish(event);
+            publish(List.of(event));
+        }
+    }
+
+    /** Publishes the events, and wakes the other sources if the state of the lab has changed. */
+    private void publish(List<LabEvent> events) {
+        var before = journal.view();
+        journal.publish(events);
+        if (journal.view().equals(before)) {
+            return;
+        }
+        if (events.stream().anyMatch(it -> it instanceof LabEvent.Node && before.isNew(it))) {
+            changes.signalSetup();
+        } else {
+            changes.any().signal();
         }
     }
 
@@ -129,7 +177,7 @@ final class LabWatcher implements AutoCloseable {
         var faults = LabProvider.of(lab).activeFaults();
         journal.publish(
                 new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
-        return POLL_INTERVAL;
+        return ChangeWaiter.RESYNC_INTERVAL;
     }
 
     private static LabEvent.Fault fault(Fault fault) {
@@ -146,35 +194,18 @@ final class LabWatcher implements AutoCloseable {
 
     private Duration checkSplit() throws InterruptedException {
         var view = journal.view();
-        clusters.update(
+        boolean hasChanged = clusters.update(
                 lab,
                 view.inRole(LabEvent.RaftRole.LEADER).size() > 1
                         || view.clusters().size() > 1);
-        return SPLIT_INTERVAL;
-    }
-
-    /** Each poll costs a connection, and members change only with an applied entry. */
-    private Duration pollMembersIfDue() {
-        var view = journal.view();
-        var applied = view.nodes().stream()
-                .flatMap(name -> view.log(name).stream())
-                .map(LabEvent.Log::applied)
-                .toList();
-        var interval = applied.equals(appliedAtPoll) ? IDLE_MEMBERS_INTERVAL : MEMBERS_INTERVAL;
-        if (membersPolledAt
-                .filter(it -> lab.time().since(it).compareTo(interval) < 0)
-                .isEmpty()) {
-            appliedAtPoll = pollMembers() ? applied : List.of();
+        if (hasChanged) {
+            changes.any().signal();
         }
-        return POLL_INTERVAL;
+        return ChangeWaiter.RESYNC_INTERVAL;
     }
 
-    /**
-     * Queries the leader or, without one, the node with the highest applied index.
-     *
-     * @return whether it responded
-     */
-    private boolean pollMembers() {
+    /** Queries the leader or, without one, the node with the highest applied index. */
+    private Duration pollMembers() {
         var view = journal.view();
         var furthest = view.nodes().stream()
                 .filter(name -> !view.isInOtherCluster(name))
@@ -191,8 +222,7 @@ final class LabWatcher implements AutoCloseable {
         if (!members.isEmpty()) {
             publishMembers(source.orElseThrow(), members);
         }
-        membersPolledAt = source.map(_ -> lab.time().nanos());
-        return !members.isEmpty();
+        return ChangeWaiter.RESYNC_INTERVAL;
     }
 
     /** A changed list may come from a node that has just restarted as another cluster. */

@@ -17,15 +17,19 @@ import turtlelab.labctl.lab.status.NodeReport;
  * is more detailed and faster, so the status is published only when the inspector is silent.
  */
 final class NodeHealthTracker {
-    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final String name;
     private final Clock time;
     private final Consumer<List<LabEvent>> listener;
     private Optional<Health> absence = Optional.empty();
     private Optional<NodeStatus> status = Optional.empty();
-    private Optional<Long> lastContact = Optional.empty();
-    private Optional<Long> lastInspected = Optional.empty();
+
+    /** When the oldest status request without a response was sent. */
+    private Optional<Long> unansweredSince = Optional.empty();
+
+    private boolean hasResponded;
+    private boolean hasInspector;
     private boolean hasLeader;
     private boolean wasPolled;
 
@@ -35,15 +39,32 @@ final class NodeHealthTracker {
         this.listener = listener;
     }
 
-    /** Records a role reported by the Raft inspector. */
-    synchronized void onRole(LabEvent.Role role) {
-        lastInspected = Optional.of(time.nanos());
+    /** Records a role reported by the Raft inspector; returns whether that was silent before. */
+    synchronized boolean onRole(LabEvent.Role role) {
+        boolean wasSilent = !hasInspector;
+        hasInspector = true;
         publish(role);
+        return wasSilent;
+    }
+
+    /** Records that the inspector is gone or its report is overdue; returns whether that is new. */
+    synchronized boolean onInspectorSilent() {
+        boolean isNew = hasInspector;
+        hasInspector = false;
+        return isNew;
+    }
+
+    /** Records that a status request is being sent. */
+    synchronized void onRequest() {
+        if (unansweredSince.isEmpty()) {
+            unansweredSince = Optional.of(time.nanos());
+        }
     }
 
     /** Records a status response, with the leader's name. */
     synchronized void onStatus(NodeStatus now, Optional<String> leader) {
         status = Optional.of(now);
+        unansweredSince = Optional.empty();
         if (hasInspector()) {
             return;
         }
@@ -63,8 +84,8 @@ final class NodeHealthTracker {
                 ? Optional.of(Health.STOPPED)
                 : process.filter(NodeProcess::paused).map(_ -> Health.PAUSED);
         if (absence.isPresent()) {
-            lastContact = Optional.empty();
-            lastInspected = Optional.empty();
+            hasResponded = false;
+            hasInspector = false;
             status = Optional.empty();
             wasPolled = true;
         }
@@ -82,23 +103,28 @@ final class NodeHealthTracker {
     }
 
     synchronized boolean hasInspector() {
-        return isFresh(lastInspected);
+        return hasInspector;
+    }
+
+    /** Whether the node's process is stopped or paused. */
+    synchronized boolean isAbsent() {
+        return absence.isPresent();
     }
 
     /** The node's revision; empty unless it is in contact with a leader. */
     synchronized Optional<Long> revision() {
-        return status.filter(it -> isFresh(lastContact) && hasLeader && !it.isLearner())
-                .map(NodeStatus::revision);
+        return status.filter(it -> responds() && hasLeader && !it.isLearner()).map(NodeStatus::revision);
     }
 
     private void publish(LabEvent.Role role, LabEvent... more) {
-        lastContact = Optional.of(time.nanos());
+        hasResponded = true;
+        unansweredSince = Optional.empty();
         hasLeader = role.leader().isPresent();
         var events = Stream.concat(Stream.of(role), Stream.of(more));
         listener.accept(Stream.concat(events, state().stream()).toList());
     }
 
-    /** Publishes the current state, which also changes when the last response gets stale. */
+    /** Publishes the current state, which also changes when a response becomes overdue. */
     synchronized void report() {
         state().ifPresent(it -> listener.accept(List.of(it)));
     }
@@ -108,18 +134,21 @@ final class NodeHealthTracker {
         if (absence.isPresent()) {
             return Optional.of(new LabEvent.Node(name, absence.get(), ""));
         }
-        if (isFresh(lastContact)) {
+        if (responds()) {
             var problem = NodeReport.findProblem(hasLeader, status);
             var health = problem.isEmpty() ? Health.HEALTHY : Health.UNHEALTHY;
             return Optional.of(new LabEvent.Node(name, health, problem));
         }
-        return wasPolled || lastContact.isPresent()
+        return wasPolled || hasResponded
                 ? Optional.of(new LabEvent.Node(name, Health.UNKNOWN, "it does not respond"))
                 : Optional.empty();
     }
 
-    private boolean isFresh(Optional<Long> timestamp) {
-        return timestamp.filter(it -> time.since(it).compareTo(MAX_AGE) < 0).isPresent();
+    private boolean responds() {
+        boolean isOverdue = unansweredSince
+                .filter(it -> time.since(it).compareTo(RESPONSE_TIMEOUT) >= 0)
+                .isPresent();
+        return hasInspector || (hasResponded && !isOverdue);
     }
 
     private static LabEvent.RaftRole roleOf(NodeStatus status) {

@@ -1,38 +1,43 @@
 package turtlelab.labctl.teach.view.source;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
-import turtlelab.labctl.slowmotion.PollBackoff;
 import turtlelab.labctl.teach.RpcCounters;
 
 /**
- * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd
- * a log entry, so the view would show its own traffic.
+ * The pollers for one node. They run after a change, and regularly only for a node that reports none, such as etcd.
+ * They never request {@code /health}: that is a quorum read, and in etcd a log entry, so the view would show its own
+ * traffic.
  */
 final class NodeWatcher implements AutoCloseable {
     private static final Duration FAST_POLL = Duration.ofMillis(140);
-    private static final Duration STALENESS_POLL = Duration.ofMillis(250);
+    private static final Duration IDLE_POLL = Duration.ofMillis(500);
     private static final Duration SLOW_POLL = Duration.ofMillis(900);
     private static final Duration METRICS_POLL = Duration.ofSeconds(3);
 
-    /** Finding a remote process is expensive. */
-    private static final PollBackoff PROCESS_POLL = new PollBackoff(FAST_POLL, METRICS_POLL);
+    /** The page's graphs show a gap after ten seconds without a sample. */
+    private static final Duration IDLE_METRICS_POLL = Duration.ofSeconds(8);
 
     private final Supplier<LiveLab> lab;
     private final NodeSpec node;
+    private final LabChanges changes;
+    private final BooleanSupplier isRead;
     private final Map<Long, String> names;
     private final ClusterLabels clusters;
     private final NodeHealthTracker health;
@@ -42,35 +47,47 @@ final class NodeWatcher implements AutoCloseable {
     private final Semaphore newFailures = new Semaphore(0);
     private Optional<String> exitError = Optional.empty();
 
+    private boolean hasFailed;
+
     /**
-     * Starts polling.
+     * What the watchers of a lab's nodes share.
      *
-     * @param names member names by ID, shared by all watchers
+     * @param names member names by ID
+     * @param isRead whether a page shows the lab
      */
-    NodeWatcher(
+    record Shared(
             Supplier<LiveLab> lab,
-            NodeSpec node,
             Map<Long, String> names,
             ClusterLabels clusters,
-            Consumer<List<LabEvent>> listener) {
-        this.lab = lab;
+            LabChanges changes,
+            BooleanSupplier isRead,
+            Consumer<List<LabEvent>> listener) {}
+
+    /** Starts polling. */
+    NodeWatcher(Shared shared, NodeSpec node) {
         this.node = node;
-        this.names = names;
-        this.clusters = clusters;
+        lab = shared.lab();
+        names = shared.names();
+        clusters = shared.clusters();
+        changes = shared.changes();
+        isRead = shared.isRead();
+        listener = shared.listener();
         health = new NodeHealthTracker(node.name(), lab.get().time(), listener);
-        pollers = new PollerGroup(lab.get().time());
-        this.listener = listener;
         failures = new FailedRpcTracker(node.name());
-        pollers.add("status", this::pollStatus);
-        pollers.add("process", this::findProcess);
-        pollers.add("staleness", () -> {
-            health.report();
-            return STALENESS_POLL;
+        pollers = new PollerGroup(lab.get().time());
+        var waiter = new ChangeWaiter(changes.any(), lab.get().time());
+        pollers.add("status", () -> {
+            pollStatus();
+            waiter.await(health.hasInspector() ? SLOW_POLL : FAST_POLL, statusInterval());
+            return Duration.ZERO;
         });
+        // Finding a remote process is expensive.
+        pollers.addOnChange(
+                "process", changes.setup(), lab.get().hasLocalFiles(node) ? FAST_POLL : SLOW_POLL, this::findProcess);
         var sampler = new MetricsSampler(node.name());
-        pollers.add("metrics", () -> pollMetrics(sampler));
+        pollers.addOnChange("metrics", changes.any(), METRICS_POLL, () -> pollMetrics(sampler));
         pollers.add("failures", this::awaitFailures);
-        pollers.add("exit", this::announceExitError);
+        pollers.addOnChange("exit", changes.setup(), METRICS_POLL, this::announceExitError);
     }
 
     /** Signals that the Raft inspector has counted failed RPCs. */
@@ -79,16 +96,28 @@ final class NodeWatcher implements AutoCloseable {
     }
 
     private Duration pollMetrics(MetricsSampler sampler) {
-        if (!health.hasInspector()) {
-            signalFailures();
+        if (health.isAbsent()) {
+            return ChangeWaiter.RESYNC_INTERVAL;
         }
-        lab.get()
-                .client(node)
-                .metrics(MetricsSampler.METRICS)
-                .toOptional()
-                .flatMap(sampler::sample)
-                .ifPresent(it -> listener.accept(List.of(it)));
-        return METRICS_POLL;
+        // Without an inspector, nothing signals failures. One scrape serves both, since etcd always sends all metrics.
+        boolean countsFailures = !health.hasInspector();
+        var wanted = new ArrayList<>(MetricsSampler.METRICS);
+        if (countsFailures) {
+            wanted.add(RpcCounters.METRIC);
+        }
+        var metrics = lab.get().client(node).metrics(wanted).toOptional();
+        metrics.flatMap(sampler::sample).ifPresent(it -> listener.accept(List.of(it)));
+        if (countsFailures) {
+            metrics.ifPresent(this::publishFailures);
+        }
+        if (!isRead.getAsBoolean()) {
+            return ChangeWaiter.RESYNC_INTERVAL;
+        }
+        return countsFailures ? METRICS_POLL : IDLE_METRICS_POLL;
+    }
+
+    private synchronized void publishFailures(String metrics) {
+        listener.accept(List.copyOf(failures.since(metrics)));
     }
 
     /** Reports the first failure at once, and later ones in batches. */
@@ -98,7 +127,11 @@ final class NodeWatcher implements AutoCloseable {
         }
         newFailures.drainPermits();
         var metrics = lab.get().client(node).metrics(RpcCounters.METRIC).toOptional();
-        metrics.ifPresentOrElse(it -> listener.accept(List.copyOf(failures.since(it))), this::signalFailures);
+        if (metrics.isPresent()) {
+            publishFailures(metrics.get());
+        } else if (health.hasInspector()) {
+            signalFailures();
+        }
         return SLOW_POLL;
     }
 
@@ -106,9 +139,21 @@ final class NodeWatcher implements AutoCloseable {
         return health;
     }
 
-    private Duration pollStatus() {
-        lab.get().client(node).status().toOptional().ifPresentOrElse(this::onStatus, health::onNoResponse);
-        return !health.hasInspector() ? FAST_POLL : SLOW_POLL;
+    private void pollStatus() {
+        health.onRequest();
+        var status = lab.get().client(node).status().toOptional();
+        status.ifPresentOrElse(this::onStatus, health::onNoResponse);
+        if (status.isEmpty() != hasFailed) { // its process has probably ended or started
+            hasFailed = status.isEmpty();
+            changes.signalSetup();
+        }
+    }
+
+    private Duration statusInterval() {
+        if (health.hasInspector()) {
+            return ChangeWaiter.RESYNC_INTERVAL;
+        }
+        return isRead.getAsBoolean() && !health.isAbsent() ? IDLE_POLL : METRICS_POLL;
     }
 
     private void onStatus(NodeStatus status) {
@@ -131,18 +176,17 @@ final class NodeWatcher implements AutoCloseable {
         } catch (LabException _) {
             health.onMachineLost();
         }
-        return METRICS_POLL;
+        return ChangeWaiter.RESYNC_INTERVAL;
     }
 
     private Duration findProcess() {
-        var time = lab.get().time();
-        long begin = time.nanos();
+
         try {
             health.onProcess(EndpointOwner.of(lab.get(), node).process());
         } catch (LabException _) {
             health.onMachineLost();
         }
-        return PROCESS_POLL.after(time.since(begin));
+        return health.hasInspector() ? ChangeWaiter.RESYNC_INTERVAL : METRICS_POLL;
     }
 
     @Override

@@ -7,11 +7,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.common.base.ChangeSignal;
+import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.DebugLog;
 import turtlelab.drivers.exec.LabException;
 
-/** A group of polling threads that are stopped together. */
+/**
+ * A group of polling threads that are stopped together. They are platform threads, because waking a virtual one also
+ * wakes its scheduler's threads, and wakeups are most of an idle view's cost.
+ */
 final class PollerGroup implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -30,7 +35,20 @@ final class PollerGroup implements AutoCloseable {
     }
 
     void add(String name, Poller poller) {
-        threads.add(Thread.ofVirtual().name("view-" + name).start(() -> repeat(poller)));
+        threads.add(Thread.ofPlatform().daemon().name("view-" + name).start(() -> repeat(poller)));
+    }
+
+    /**
+     * Adds a poller that runs after each signal. It returns how long it can wait without one.
+     *
+     * @param shortest the least delay between two polls
+     */
+    void addOnChange(String name, ChangeSignal changes, Duration shortest, Poller poller) {
+        var waiter = new ChangeWaiter(changes, time);
+        add(name, () -> {
+            waiter.await(shortest, poller.poll());
+            return Duration.ZERO;
+        });
     }
 
     /** Adds a source, which is restarted whenever it returns. */

@@ -41,8 +41,11 @@ class NodeHealthTrackerTest {
     }
 
     @Test
-    void aSecondOfSilenceMakesItUnknown() throws InterruptedException {
+    void onlyARequestWithoutAResponseForASecondMakesItUnknown() throws InterruptedException {
         respond(1, false);
+        time.pause(Duration.ofMinutes(1));
+        healthTracker.report();
+        healthTracker.onRequest();
         assertThat(told).endsWith(node(Health.HEALTHY, ""));
 
         time.pause(Duration.ofSeconds(1));
@@ -68,13 +71,13 @@ class NodeHealthTrackerTest {
     }
 
     @Test
-    void theStatusIsPublishedOnlyWhileTheInspectorIsSilent() throws InterruptedException {
+    void theStatusIsPublishedOnlyWhileTheInspectorIsSilent() {
         healthTracker.onRole(new LabEvent.Role("t1", RaftRole.CANDIDATE, 5, Optional.empty(), Optional.of("t1")));
         told.clear();
         respond(1, false);
         assertThat(told).isEmpty();
 
-        time.pause(Duration.ofSeconds(1));
+        healthTracker.onInspectorSilent();
         respond(1, false);
         assertThat(told).startsWith(new LabEvent.Role("t1", RaftRole.LEADER, 4, Optional.of("t1"), Optional.empty()));
     }
