@@ -15,6 +15,8 @@ import java.util.Map;
  * @param syncing whether a term, vote or entry is not on disk yet
  * @param arrivals the number of peer messages that it has received
  * @param confirmingRead whether a read waits for a quorum to confirm the leader
+ * @param rejections the latest messages that it has refused or ignored
+ * @param calls the latest key-value calls that it has received in slow motion
  */
 public record RaftStatusReport(
         RoleState standing,
@@ -26,7 +28,9 @@ public record RaftStatusReport(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<PeerIndexes> peers,
         boolean syncing,
         long arrivals,
-        boolean confirmingRead) {
+        boolean confirmingRead,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Rejection> rejections,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ClientCall> calls) {
 
     /** The request for everything but log entries. */
     public static final String REQUEST = "look";
@@ -52,6 +56,19 @@ public record RaftStatusReport(
 
     /** A leader's nextIndex and matchIndex for one member. */
     public record PeerIndexes(String id, long next, long match) {}
+
+    /**
+     * A message that the node has refused or ignored.
+     *
+     * @param number counts the node's rejections since its start
+     * @param kind one of {@link MessageKinds#ALL}
+     * @param prevLogIndex that of an append, and otherwise 0
+     * @param reason a clause that follows the node's name, such as "refuses it: …"
+     */
+    public record Rejection(long number, String from, String kind, long term, long prevLogIndex, String reason) {}
+
+    /** A client's request in a few words, and the response, which is empty while the client waits. */
+    public record ClientCall(long number, String request, String response, boolean failed) {}
 
     /** A node's role, term, leader and vote. */
     public record RoleState(String self, RaftRole office, long term, String leader, String vote) {}

@@ -37,7 +37,9 @@ class RaftEventEmitterTest {
                         : List.of(),
                 false,
                 0,
-                false);
+                false,
+                List.of(),
+                List.of());
         asked.add(teller.nextRequest(Duration.ofMillis(millis).toNanos()));
         teller.emit(statusReport, Duration.ofMillis(millis).toNanos(), false);
     }

@@ -9,9 +9,12 @@ import turtlelab.node.app.snapshot.EtcdDataDirImporter;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.raft.RaftRules;
+import turtlelab.node.consensus.runtime.RaftConsensus;
 import turtlelab.node.consensus.wal.WalMetrics;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DiscoveryMethod;
+import turtlelab.node.http.ClientPort;
+import turtlelab.node.labcontrol.ClientCallLog;
 import turtlelab.node.labcontrol.DiskLayer;
 import turtlelab.node.labcontrol.LabControlServer;
 import turtlelab.node.labcontrol.RaftInspector;
@@ -102,9 +105,16 @@ public final class Node implements AutoCloseable {
             opening.add(ClusterVersionMonitor.start(replica, network));
             startMembershipTasks(opening, config, replica, members);
             opening.add(factory.reconciler(replica));
-            var inspector = new RaftInspector(engine, replica, port::failures);
+            var inspector = createInspector(engine, replica, port, time);
             return new Node(replica, members, inspector, shutdown, opening.keep());
         }
+    }
+
+    private static RaftInspector createInspector(
+            RaftConsensus engine, Replica replica, ClientPort port, TimeSource time) {
+        var calls = new ClientCallLog(time, () -> {});
+        port.observeWith(calls);
+        return new RaftInspector(engine, replica, port::failures, calls);
     }
 
     private static void startMembershipTasks(

@@ -15,6 +15,7 @@ public final class CallCounter {
     private final Map<Status.Code, LongAdder> handled = new EnumMap<>(Status.Code.class);
 
     private volatile Supplier<Runnable> timers = () -> () -> {};
+    private volatile CallObserver observer = _ -> CallObserver.IGNORE_RESULT;
 
     public CallCounter() {
         for (var code : Status.Code.values()) {
@@ -76,6 +77,15 @@ public final class CallCounter {
     /** Sets the source of timers, each of which records a latency when it is run. */
     public void timeWith(Supplier<Runnable> source) {
         timers = source;
+    }
+
+    /** Sets the observer of this method's calls. */
+    public void observeWith(CallObserver next) {
+        observer = next;
+    }
+
+    public CallObserver observer() {
+        return observer;
     }
 
     Runnable startTimer() {

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.grpc.CallObserver;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.V3Api;
@@ -130,6 +131,11 @@ public final class ClientPort implements AutoCloseable {
     /** How many unary calls of v3 have ended with an error. */
     public long failures() {
         return api.failures();
+    }
+
+    /** Tells this observer of each unary call that arrives by gRPC. */
+    public void observeWith(CallObserver observer) {
+        api.unary().forEach(it -> it.counter().observeWith(observer));
     }
 
     private static V3Api api(

@@ -27,7 +27,7 @@ import turtlelab.node.replica.Replica;
  *
  * @param failures counts the client calls that failed
  */
-public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier failures) {
+public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier failures, ClientCallLog calls) {
 
     private static final Pattern REQUEST = Pattern.compile(RaftStatusReport.REQUEST + " (\\d{1,18}) (\\d{1,18})");
     private static final long TIMEOUT_SECONDS = 2;
@@ -72,11 +72,12 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
         var lines =
                 after(known, view.view().tail()).stream().map(EntrySummary::of).toList();
         var log = new RaftStatusReport.LogTail(status.lastIndex(), status.commitIndex(), status.appliedIndex(), lines);
+        var describer = new RejectionDescriber(names(status), view.tick());
         return new RaftStatusReport(
                 state,
                 timing(view, followsLab),
                 log,
-                names(status),
+                describer.names(),
                 status.membership().hashCode(),
                 failures.getAsLong(),
                 view.view().peers().stream()
@@ -84,7 +85,9 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
                         .toList(),
                 view.view().syncing(),
                 engine.arrivals(),
-                view.view().confirmingRead());
+                view.view().confirmingRead(),
+                view.view().rejections().stream().map(describer::describe).toList(),
+                calls.latest());
     }
 
     /** Two logs that share an entry share all before it. */

@@ -9,6 +9,7 @@ import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 import turtlelab.node.consensus.raft.tracker.Quorum;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 
 /**
  * The candidate role: a pre-vote (thesis 9.6), then the election (3.4). Vote requests are sent, and
@@ -96,6 +97,8 @@ final class Candidate implements RoleHandler {
             recordVote(response.from(), response.granted());
         } else if (message instanceof RaftMessage.VoteResponse response) {
             voted(response);
+        } else {
+            state.rejections.add(message, Reason.WRONG_ROLE, role(), state.term());
         }
     }
 
@@ -141,6 +144,8 @@ final class Candidate implements RoleHandler {
             }
         } else if (earlier != null && response.granted()) {
             earlier.recordVote(response.from(), true);
+        } else {
+            state.rejections.add(response, Reason.WRONG_ROLE, role(), state.term());
         }
     }
 

@@ -19,7 +19,8 @@ record DebugViewBuilder(RaftState state, RoleHandler role) {
                 tail,
                 peers(),
                 syncing,
-                role instanceof Leader leader && leader.isConfirmingRead());
+                role instanceof Leader leader && leader.isConfirmingRead(),
+                state.rejections.latest());
     }
 
     private List<RaftDebugView.PeerIndexes> peers() {

@@ -6,6 +6,7 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 
 /**
  * The follower role: replicates the leader's log, forwards proposals and reads, and campaigns after
@@ -64,7 +65,9 @@ final class Follower implements RoleHandler {
         switch (message) {
             case RaftMessage.AppendEntries append -> {
                 recordContact(append);
-                if (!state.isFull()) {
+                if (state.isFull()) {
+                    state.rejections.add(append, Reason.LOG_FULL, state.commit());
+                } else {
                     append(append);
                 }
             }
@@ -82,7 +85,7 @@ final class Follower implements RoleHandler {
             }
             case RaftMessage.TimeoutNow now -> campaignNow(now);
             case RaftMessage.ReadIndexResponse response -> reads.onResponse(response);
-            default -> {}
+            default -> state.rejections.add(message, Reason.WRONG_ROLE, role(), state.term());
         }
     }
 
@@ -196,6 +199,12 @@ final class Follower implements RoleHandler {
 
     private void reject(RaftMessage.AppendEntries append) {
         var previous = append.previous();
+        if (previous.index() > state.log.lastIndex()) {
+            state.rejections.add(append, Reason.LOG_TOO_SHORT, state.log.lastIndex(), previous.index());
+        } else {
+            long own = state.log.term(previous.index());
+            state.rejections.add(append, Reason.LOG_MISMATCH, previous.index(), own, previous.term());
+        }
         var hint = state.log.lastUpTo(previous.index(), previous.term());
         state.out.send(
                 new RaftMessage.AppendRefused(state.self(), append.from(), state.term(), previous.index(), hint));
@@ -213,6 +222,8 @@ final class Follower implements RoleHandler {
             state.out.snapshotTraffic(offer);
             return;
         }
+        state.rejections.add(
+                offer, Reason.SNAPSHOT_OLD, state.commit(), offer.metadata().index());
         ackIndex = Math.max(ackIndex, state.commit());
         state.out.send(new RaftMessage.SnapshotResponse(
                 state.self(),

@@ -2,9 +2,10 @@ package turtlelab.node.consensus.raft;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import turtlelab.node.base.MemberId;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.ForwardRefused;
 import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 import turtlelab.node.consensus.raft.tracker.SeenRequests;
 
 /**
@@ -21,25 +22,28 @@ final class ForwardedProposals {
         this.termAtStart = state.term();
     }
 
-    /** One forwarded request. */
-    record Request(MemberId from, long term, long id) {}
-
     /**
      * @param attempt appends the proposal or returns the rejection; called only on the leader of
      *     the request's term
      */
-    void received(Request request, boolean isLeader, Supplier<Optional<RaftRefusal>> attempt) {
-        if (!seen.first(request.from(), request.id())) {
-            return;
-        }
-        if (isLeader && request.term() == state.term()) {
-            attempt.get().ifPresent(refusal -> reject(request, refusal));
-        } else if (request.term() > termAtStart) {
-            reject(request, RaftRefusal.NO_LEADER);
+    void received(RaftMessage request, long id, boolean isLeader, Supplier<Optional<RaftRefusal>> attempt) {
+        if (!seen.first(request.from(), id)) {
+            state.rejections.add(request, Reason.DUPLICATE);
+        } else if (isLeader && request.term() == state.term()) {
+            var refusal = attempt.get();
+            if (refusal.isPresent()) {
+                state.rejections.add(request, Reason.PROPOSAL_REFUSED, refusal.get());
+                reject(request, id, refusal.get());
+            }
+        } else {
+            state.rejections.add(request, Reason.NOT_LEADING, request.term());
+            if (request.term() > termAtStart) {
+                reject(request, id, RaftRefusal.NO_LEADER);
+            }
         }
     }
 
-    private void reject(Request request, RaftRefusal refusal) {
-        state.out.send(new ForwardRefused(state.self(), request.from(), state.term(), request.id(), refusal));
+    private void reject(RaftMessage request, long id, RaftRefusal refusal) {
+        state.out.send(new ForwardRefused(state.self(), request.from(), state.term(), id, refusal));
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 
 /** A follower's pending ReadIndex requests. Waiting reads share the next request to the leader. */
 final class ForwardedReads {
@@ -51,6 +52,8 @@ final class ForwardedReads {
         if (response.id() == request) {
             inFlight.forEach(id -> state.out.readIndex(id, response.index()));
             inFlight.clear();
+        } else {
+            state.rejections.add(response, Reason.OUTDATED_READ);
         }
     }
 

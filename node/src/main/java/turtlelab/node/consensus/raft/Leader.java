@@ -15,6 +15,7 @@ import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 import turtlelab.node.consensus.raft.tracker.Progress;
 import turtlelab.node.consensus.raft.tracker.ReadQueue;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 import turtlelab.node.consensus.wire.ChangeCodec;
 
 /**
@@ -106,6 +107,7 @@ final class Leader implements RoleHandler {
     public void received(RaftMessage message) {
         var progress = replication.of(message.from());
         if (progress == null) {
+            state.rejections.add(message, Reason.NOT_MEMBER, message.from());
             return;
         }
         progress.markActive();
@@ -114,7 +116,9 @@ final class Leader implements RoleHandler {
             case RaftMessage.AppendRefused refused -> {
                 var hint = refused.hint();
                 long matchHint = state.log.lastUpTo(hint.index(), hint.term()).index();
-                progress.rejected(refused.previous(), Math.min(matchHint, hint.index()));
+                if (!progress.rejected(refused.previous(), Math.min(matchHint, hint.index()))) {
+                    state.rejections.add(refused, Reason.OUTDATED_REFUSAL, progress.next());
+                }
             }
             case RaftMessage.HeartbeatResponse response -> {
                 progress.ackRound(response.round());
@@ -122,7 +126,7 @@ final class Leader implements RoleHandler {
             }
             case RaftMessage.ReadIndexRequest request -> queueRead(request.from(), request.id());
             case RaftMessage.SnapshotResponse response -> state.out.snapshotTraffic(response);
-            default -> {}
+            default -> state.rejections.add(message, Reason.WRONG_ROLE, role(), state.term());
         }
     }
 

@@ -15,6 +15,7 @@ import turtlelab.node.consensus.raft.log.LeaderConflict;
 import turtlelab.node.consensus.raft.log.LogWindow;
 import turtlelab.node.consensus.raft.tracker.Progress;
 import turtlelab.node.consensus.raft.tracker.RaftDebugView;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 
 /**
  * A pure Raft state machine: {@link #step} takes an input and {@link #ready} returns the resulting
@@ -198,14 +199,13 @@ public final class Raft {
             case RaftMessage.ForwardedCommands forwarded -> {
                 observeTerm(forwarded);
                 forwardedProposals.received(
-                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
-                        isLeader(),
-                        () -> asLeader().propose(forwarded.commands()));
+                        forwarded, forwarded.id(), isLeader(), () -> asLeader().propose(forwarded.commands()));
             }
             case RaftMessage.ForwardedChange forwarded -> {
                 observeTerm(forwarded);
                 forwardedProposals.received(
-                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
+                        forwarded,
+                        forwarded.id(),
                         isLeader(),
                         () -> asLeader().change(forwarded.change(), forwarded.context()));
             }
@@ -219,6 +219,7 @@ public final class Raft {
 
     private void routeByTerm(RaftMessage message) {
         if (fromRemoved(message)) {
+            state.rejections.add(message, Reason.NOT_MEMBER, message.from());
             state.out.send(new RaftMessage.Removed(state.self(), message.from(), state.term()));
         } else if (message.term() < state.term()) {
             respondToStale(message);
@@ -233,6 +234,11 @@ public final class Raft {
     private boolean acceptLeader(RaftMessage message) {
         var conflict = LeaderConflict.find(message, state.leader(), state.log, state.commit());
         if (conflict.isPresent()) {
+            if (state.leader().isNone() || state.leader().equals(message.from())) {
+                state.rejections.add(message, Reason.LACKS_COMMITTED, state.commit());
+            } else {
+                state.rejections.add(message, Reason.SECOND_LEADER, state.term(), state.leader());
+            }
             rejectedTerm = state.term();
             state.out.peerInconsistent(conflict.get());
             transitions.becomeFollower(state.term(), MemberId.NONE);
@@ -252,12 +258,13 @@ public final class Raft {
      * leader.
      */
     private boolean ignored(RaftMessage message) {
-        return switch (message) {
-            case RaftMessage.PreVoteRequest request -> request.term() > state.term() && voteHandler.sticksToLeader();
-            case RaftMessage.VoteRequest request ->
-                request.term() > state.term() && !request.transfer() && voteHandler.sticksToLeader();
-            default -> isLeaderMessage(message) && message.term() == rejectedTerm;
-        };
+        if (isLeaderMessage(message) && message.term() == rejectedTerm) {
+            state.rejections.add(message, Reason.LEADER_REJECTED, rejectedTerm);
+            return true;
+        }
+        boolean wouldDisrupt = message instanceof RaftMessage.PreVoteRequest
+                || (message instanceof RaftMessage.VoteRequest request && !request.transfer());
+        return wouldDisrupt && message.term() > state.term() && voteHandler.sticksToLeader(message);
     }
 
     /** Steps down for a higher term, unless that is only the prospective term of a pre-vote. */
@@ -281,18 +288,23 @@ public final class Raft {
                 }
             }
             case RaftMessage.PreVoteResponse response
-            when response.granted() && response.term() != state.term() + 1 -> {}
+            when response.granted() && response.term() != state.term() + 1 ->
+                state.rejections.add(message, Reason.OTHER_PRE_VOTE, state.term(), message.term());
             default -> role.received(message);
         }
     }
 
     /** Sends the current term to a stale leader or pre-candidate (rule 6). */
     private void respondToStale(RaftMessage message) {
+        var reason = Reason.STALE_REQUEST;
         if (isLeaderMessage(message)) {
             state.out.send(new RaftMessage.HeartbeatResponse(state.self(), message.from(), state.term(), 0));
         } else if (message instanceof RaftMessage.PreVoteRequest request) {
             state.out.send(new RaftMessage.PreVoteResponse(state.self(), request.from(), state.term(), false));
+        } else {
+            reason = Reason.STALE_MESSAGE;
         }
+        state.rejections.add(message, reason, state.term(), message.term());
     }
 
     private static boolean isLeaderMessage(RaftMessage message) {

@@ -13,6 +13,7 @@ import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.log.LogWindow;
 import turtlelab.node.consensus.raft.log.UnstableLog;
 import turtlelab.node.consensus.raft.tracker.ElectionTimer;
+import turtlelab.node.consensus.raft.tracker.RejectionLog;
 
 /** The state shared by all Raft roles: term, vote, log, commit and applied index, membership. */
 final class RaftState {
@@ -22,6 +23,7 @@ final class RaftState {
     final UnstableLog unstable;
     final ReadyBuilder out;
     final ElectionTimer timer;
+    final RejectionLog rejections = new RejectionLog();
 
     private long term;
     private MemberId vote;

@@ -1,10 +1,13 @@
 package turtlelab.node.consensus.raft;
 
-import turtlelab.node.base.MemberId;
+import turtlelab.node.consensus.LogPosition;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.PreVoteRequest;
 import turtlelab.node.consensus.RaftMessage.PreVoteResponse;
 import turtlelab.node.consensus.RaftMessage.VoteRequest;
 import turtlelab.node.consensus.RaftMessage.VoteResponse;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
+import turtlelab.node.consensus.raft.tracker.RejectedMessage.Ticks;
 
 /**
  * A handler for vote and pre-vote requests in any role. A learner also responds, since it may have
@@ -18,21 +21,30 @@ final class VoteHandler {
     }
 
     /** Whether the request is ignored because a leader was heard lately. */
-    boolean sticksToLeader() {
-        return state.rules.sticksToLeader(
-                !state.leader().isNone(), state.timer.elapsed(), state.config.electionTicks());
+    boolean sticksToLeader(RaftMessage request) {
+        int elapsed = state.timer.elapsed();
+        int timeout = state.config.electionTicks();
+        if (!state.rules.sticksToLeader(!state.leader().isNone(), elapsed, timeout)) {
+            return false;
+        }
+        if (state.leader().equals(state.self())) {
+            state.rejections.add(request, Reason.IS_LEADER, state.term());
+        } else {
+            state.rejections.add(request, Reason.LEADER_ACTIVE, state.leader(), new Ticks(elapsed), new Ticks(timeout));
+        }
+        return true;
     }
 
     void handle(PreVoteRequest request) {
-        boolean granted = (request.term() > state.term() || canVoteFor(request.from()))
-                && state.rules.upToDate(request.last(), state.log.last());
+        boolean granted =
+                (request.term() > state.term() || checkVoteIsFree(request)) && checkLog(request, request.last());
         long term = granted ? request.term() : state.term();
         state.out.send(new PreVoteResponse(state.self(), request.from(), term, granted));
     }
 
     /** Handles a vote request of the current term. */
     void handle(VoteRequest request) {
-        boolean granted = canVoteFor(request.from()) && state.rules.upToDate(request.last(), state.log.last());
+        boolean granted = checkVoteIsFree(request) && checkLog(request, request.last());
         if (granted) {
             state.voteFor(request.from());
             state.timer.reset();
@@ -40,8 +52,26 @@ final class VoteHandler {
         state.out.send(new VoteResponse(state.self(), request.from(), state.term(), granted));
     }
 
-    private boolean canVoteFor(MemberId candidate) {
-        return state.vote().equals(candidate)
-                || (state.vote().isNone() && state.leader().isNone());
+    private boolean checkVoteIsFree(RaftMessage request) {
+        if (state.vote().equals(request.from())) {
+            return true;
+        }
+        if (!state.vote().isNone()) {
+            state.rejections.add(request, Reason.ALREADY_VOTED, state.term(), state.vote());
+            return false;
+        }
+        if (!state.leader().isNone()) {
+            state.rejections.add(request, Reason.LEADER_KNOWN, state.term(), state.leader());
+            return false;
+        }
+        return true;
+    }
+
+    private boolean checkLog(RaftMessage request, LogPosition last) {
+        boolean isUpToDate = state.rules.upToDate(last, state.log.last());
+        if (!isUpToDate) {
+            state.rejections.add(request, Reason.LOG_NEWER, state.log.last(), last);
+        }
+        return isUpToDate;
     }
 }

@@ -5,7 +5,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.grpc.CallObserver;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RequestStats;
 import turtlelab.node.grpc.Rpc;
@@ -60,6 +62,7 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
         private @Nullable Q request;
         private boolean closed;
         private RequestStats stats = RequestStats.NONE;
+        private Consumer<RpcResult<? extends Message>> observer = CallObserver.IGNORE_RESULT;
         private final Http2Call stream = Http2Call.starting();
         private final ReservationHolder reservation = new ReservationHolder();
 
@@ -87,12 +90,14 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
                 reject("Half-closed without a request");
             } else if (!closed) {
                 stats = RequestStats.begin(rpc, received);
+                observer = rpc.counter().observer().begin(received);
                 var _ = rpc.invoke(received, headers).thenAccept(this::send);
             }
         }
 
         private void send(RpcResult<A> rpcResult) {
             stats.end(rpcResult);
+            observer.accept(rpcResult);
             if (rpcResult instanceof RpcResult.Ok<A>(var message, var held)) {
                 var parts = held.parts();
                 if (parts.isPresent()) {
@@ -113,6 +118,7 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
         @Override
         public void onCancel() {
             stats.cancel();
+            observer.accept(RpcResult.<A>failed(EtcdError.DEADLINE_EXCEEDED));
             reservation.release();
         }
 

@@ -1,5 +1,6 @@
 package turtlelab.node.consensus.raft;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.engine.RaftBootstrap;
+import turtlelab.node.labcontrol.RejectionDescriber;
 
 /** A cluster of Raft cores on a fake network, driven by script commands. */
 final class ScriptedCluster {
@@ -73,6 +75,7 @@ final class ScriptedCluster {
             case "unreachable" -> node(args, 0).step(new RaftInput.PeerUnreachable(id(args, 1)));
             case "log" -> log(node(args, 0));
             case "show" -> show();
+            case "why" -> explainRejections(node(args, 0));
             default -> throw new IllegalArgumentException("unknown verb " + operation);
         }
     }
@@ -188,6 +191,14 @@ final class ScriptedCluster {
         output.add("begins behind " + RaftFormatter.of(log.start()));
         for (long index = log.start().index() + 1; index <= log.lastIndex(); index++) {
             output.add(RaftFormatter.of(log.get(index)));
+        }
+    }
+
+    private void explainRejections(ScriptedNode node) {
+        var describer = new RejectionDescriber(Map.of(), Duration.ofMillis(100));
+        for (var rejected : node.raft().debugView(0).rejections()) {
+            var it = describer.describe(rejected);
+            output.add("%s from %s: %s".formatted(it.kind(), it.from(), it.reason()));
         }
     }
 

@@ -13,6 +13,7 @@ import turtlelab.node.consensus.RaftStatus;
  * @param peers empty unless the node leads
  * @param syncing whether a term, vote or entry is not on disk yet
  * @param confirmingRead whether a read waits for a quorum to confirm the leader
+ * @param rejections the latest messages that the node has refused or ignored
  */
 public record RaftDebugView(
         RaftStatus status,
@@ -21,7 +22,8 @@ public record RaftDebugView(
         List<RaftEntry> tail,
         List<PeerIndexes> peers,
         boolean syncing,
-        boolean confirmingRead) {
+        boolean confirmingRead,
+        List<RejectedMessage> rejections) {
     /** A leader's nextIndex and matchIndex for one member. */
     public record PeerIndexes(MemberId id, long next, long match) {}
 
