@@ -35,7 +35,10 @@ public final class AuthSteps {
         change(ManageUsers.byGranting(user, access, prefix));
     }
 
-    @StepDoc(order = 3, value = "Adds root, whom commands then use. Clients are anonymous until they log in.")
+    @StepDoc(
+            order = 3,
+            value = "Adds the user root, as whom your commands then log in."
+                    + " Clients are anonymous until they log in.")
     @Given("authentication is enabled")
     public void isEnabled() {
         change(ManageUsers.byEnablingAuthentication());
@@ -47,7 +50,10 @@ public final class AuthSteps {
         UseTheApi.as(client).logIn(new Login(user, password));
     }
 
-    @StepDoc(order = 5, value = "For a missing permission or a failed login, not for any other error.")
+    @StepDoc(
+            order = 5,
+            value = "The put fails because of a missing permission or a failed login,"
+                    + " and not with any other error.")
     @Then("{client} is denied a put of {string}")
     public void isDeniedAPut(Actor client, String key) {
         theLab().beforeWriting(key);

@@ -45,7 +45,7 @@ public final class ConnectionSteps {
         inject("bandwidth %s " + rate, name);
     }
 
-    @StepDoc(order = 6, value = "Once; it can connect again at once.")
+    @StepDoc(order = 6, value = "Resets them one time. The process can reconnect immediately.")
     @When("the connections of the process {process} are reset")
     public void areReset(String name) throws InterruptedException {
         inject("reset %s, every 1h", name);

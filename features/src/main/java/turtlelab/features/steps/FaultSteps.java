@@ -119,8 +119,9 @@ public final class FaultSteps {
 
     @StepDoc(
             order = 13,
-            value = "The old leader is the one before the latest step that hit the leader or named a fault,"
-                    + " or else before the first step that hit a node.")
+            value = "The old leader is the node that led before the latest step that acted on the leader"
+                    + " or injected a named fault. Without such a step,"
+                    + " it is the node that led before the first step that acted on a node.")
     @Then("within {limit} the others agree on a new leader")
     public void agreeOnANewLeader(Duration limit) {
         Expect.within(limit, theOperator(), TheLeader.isAgreedOnWithout(oldLeader()), is(true));

@@ -165,7 +165,7 @@ public final class KvSteps {
         writesFailWithin(Duration.ZERO);
     }
 
-    @StepDoc(order = 18, value = "Repeats that. An attempt can take two seconds to time out.")
+    @StepDoc(order = 18, value = "Repeats that check until it passes. An attempt can take two seconds to time out.")
     @Then("within {limit} writes fail")
     public void writesFailWithin(Duration limit) {
         Expect.within(limit, theOperator(), TheWrites.succeed(), is(false));
@@ -183,7 +183,7 @@ public final class KvSteps {
         Expect.that(theOperator(), TheKeys.countNamed(key, ClusterRequests.TIMEOUT), is(1L));
     }
 
-    @StepDoc(order = 21, value = "Repeats that.")
+    @StepDoc(order = 21, value = "Repeats that check until it passes.")
     @Then("within {limit} the key {string} exists")
     public void eventuallyExists(Duration limit, String key) {
         Expect.within(limit, theOperator(), TheKeys.countNamed(key, Duration.ZERO), is(1L));
@@ -195,7 +195,7 @@ public final class KvSteps {
         Expect.that(theOperator(), TheKeys.countUnder(prefix, ClusterRequests.TIMEOUT), is(count));
     }
 
-    @StepDoc(order = 23, value = "Repeats that.")
+    @StepDoc(order = 23, value = "Repeats that check until it passes.")
     @Then("within {limit} there is/are {count} key(s) under {string}")
     public void countIsEventually(Duration limit, Long count, String prefix) {
         Expect.within(limit, theOperator(), TheKeys.countUnder(prefix, Duration.ZERO), is(count));

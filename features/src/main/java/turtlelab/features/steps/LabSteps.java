@@ -51,7 +51,7 @@ public final class LabSteps {
         everyTurtleIsHealthy(Duration.ZERO);
     }
 
-    @StepDoc(order = 5, value = "Repeats that.")
+    @StepDoc(order = 5, value = "Repeats that check until it passes.")
     @Then("within {limit} every turtle is healthy")
     @Then("within {limit} the lab is healthy")
     public void everyTurtleIsHealthy(Duration limit) {

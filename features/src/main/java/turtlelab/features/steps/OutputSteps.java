@@ -56,21 +56,21 @@ public final class OutputSteps {
 
     @StepDoc(
             order = 4,
-            value = "Only output counts since the latest step that injected a fault, or paused,"
+            value = "Searches only the output since the latest step that injected a fault, or paused,"
                     + " stopped or restarted a node or process.")
     @Then("within {limit} the process {process} prints {string} since the last fault")
     public void printsSinceFault(Duration limit, String name, String text) {
         printsTimesSinceFault(limit, name, text, 1);
     }
 
-    @StepDoc(order = 5, value = "The same by count.")
+    @StepDoc(order = 5, value = "Counts the occurrences in the output since the last fault.")
     @Then("within {limit} the process {process} prints {string} {int} time(s) since the last fault")
     public void printsTimesSinceFault(Duration limit, String name, String text, int times) {
         ProcessChecks.prints(processes().outputSinceFault(name), limit, text, times);
         showMatch(processes().outputSinceFault(name), text, it -> it.contains(text));
     }
 
-    @StepDoc(order = 6, value = "The same by regular expression.")
+    @StepDoc(order = 6, value = "Matches a regular expression against the output since the last fault.")
     @Then("within {limit} the process {process} prints a line matching {string} since the last fault")
     public void printsMatchSinceFault(Duration limit, String name, String regex) {
         ProcessChecks.printsMatch(processes().outputSinceFault(name), limit, regex);

@@ -51,7 +51,8 @@ public final class WatchSteps {
 
     @StepDoc(
             order = 5,
-            value = "One event for each put since the watch's first revision. Not for keys that were deleted.")
+            value = "The watch has delivered one event for each put since its first revision."
+                    + " Do not use this step for keys that were deleted.")
     @Then("within {limit} {client} has received every put under {string}, once and in order")
     @And("within {limit} {client} has been told all changes under {string}, each once and in order")
     public void receivesAllEvents(Duration limit, Actor client, String prefix) {
