@@ -105,7 +105,7 @@ public final class Bootstrap {
         return new NewCluster(new NodeIdentity(id, self, flags.name(), initialMembers));
     }
 
-    /** Rule 18: a wiped node must not vote under its old identity. */
+    /** A wiped node must not vote under its old identity. */
     private static String alreadyBootstrapped(MemberId self, BootstrapFlags flags) {
         return """
         member %1$s has already been bootstrapped

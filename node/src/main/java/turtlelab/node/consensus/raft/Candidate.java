@@ -18,12 +18,24 @@ import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 final class Candidate implements RoleHandler {
     private final RaftState state;
     private final Transitions transitions;
+
+    /** Whether this is a pre-vote, for which the node has not yet incremented its term. */
     private final boolean pre;
+
+    /** Whether the leader asked for this election, so that voters must not ignore it (3.10, 4.2.3). */
     private final boolean transfer;
+
+    /** The voters that said yes. It is a set, so a duplicated response counts once. */
     private final Set<MemberId> granted = new HashSet<>();
+
     private final Set<MemberId> refused = new HashSet<>();
+
+    /** During a pre-vote, this node's undecided election of the current term, which late votes can still win. */
     private @Nullable Candidate earlier;
+
+    /** Whether this node's own vote counts yet. The election timer runs only from then on. */
     private boolean begun;
+
     private Rank rank = Rank.ALONE;
 
     /** This node's rank among the known candidates of this term. */
@@ -75,6 +87,7 @@ final class Candidate implements RoleHandler {
         return pre ? RaftRole.PRE_CANDIDATE : RaftRole.CANDIDATE;
     }
 
+    /** An election that nobody wins times out, and the candidate tries again (3.4). */
     @Override
     public void tick() {
         if (begun && state.timer.tick()) {
@@ -149,6 +162,7 @@ final class Candidate implements RoleHandler {
         }
     }
 
+    /** Counts a response. A candidate wins with a majority of all voters, not just of those that respond (3.4). */
     private void recordVote(MemberId voter, boolean yes) {
         if (!state.voters().contains(voter)) {
             return;

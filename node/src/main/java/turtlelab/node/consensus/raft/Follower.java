@@ -17,7 +17,10 @@ final class Follower implements RoleHandler {
     private final Transitions transitions;
     private final ForwardedReads reads;
 
+    /** The index to acknowledge at the next flush, or -1. Invariant: the log matches the leader's up to there. */
     private long ackIndex = -1;
+
+    /** Whether a TimeoutNow is waiting until this node has applied a membership change, and may campaign. */
     private boolean campaignWhenApplied;
 
     Follower(RaftState state, Transitions transitions) {
@@ -41,6 +44,7 @@ final class Follower implements RoleHandler {
         return peer.isPresent() && peer.get().learner() ? RaftRole.LEARNER : RaftRole.FOLLOWER;
     }
 
+    /** A follower that hears from no leader for an election timeout starts an election (thesis 3.4). */
     @Override
     public void tick() {
         reads.tick();
@@ -89,6 +93,7 @@ final class Follower implements RoleHandler {
         }
     }
 
+    /** Only the leader appends entries, so a follower forwards its clients' writes (6.2). */
     @Override
     public void proposed(RaftInput.Proposed proposal) {
         var leader = state.leader();
@@ -165,6 +170,13 @@ final class Follower implements RoleHandler {
         }
     }
 
+    /**
+     * Handles AppendEntries (3.5). The follower checks that its log matches just before the new entries, replaces
+     * whatever conflicts with them, and acknowledges them once they are on disk.
+     *
+     * <p>It adopts the leader's commit index only up to the last entry of this message. Any later entries in its log
+     * have not been compared, and may be those of a deposed leader.
+     */
     private void append(RaftMessage.AppendEntries append) {
         var fresh = skipCommitted(append);
         if (!state.rules.previousMatches(state.log, fresh.previous())) {
@@ -197,6 +209,7 @@ final class Follower implements RoleHandler {
                 append.commit());
     }
 
+    /** Refuses an append, with a hint that lets the leader skip all entries that cannot match (3.5). */
     private void reject(RaftMessage.AppendEntries append) {
         var previous = append.previous();
         if (previous.index() > state.log.lastIndex()) {
@@ -217,6 +230,7 @@ final class Follower implements RoleHandler {
         }
     }
 
+    /** Handles the start of InstallSnapshot (5.1). If the snapshot is needed, the engine receives its data. */
     private void offered(RaftMessage.SnapshotOffer offer) {
         if (state.rules.wantsSnapshot(offer.metadata(), state.commit())) {
             state.out.snapshotTraffic(offer);
@@ -234,6 +248,7 @@ final class Follower implements RoleHandler {
                 0));
     }
 
+    /** Handles TimeoutNow, with which the leader hands over to this node (3.10). */
     private void campaignNow(RaftMessage.TimeoutNow now) {
         if (state.mayCampaign()) {
             transitions.campaign(true);

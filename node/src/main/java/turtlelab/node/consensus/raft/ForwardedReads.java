@@ -6,7 +6,10 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.raft.tracker.RejectedMessage.Reason;
 
-/** A follower's pending ReadIndex requests. Waiting reads share the next request to the leader. */
+/**
+ * A follower's pending reads. The follower asks the leader for a read index, and serves the reads itself once it has
+ * applied that index (thesis 6.4). Reads that arrive meanwhile share the next request.
+ */
 final class ForwardedReads {
     private final RaftState state;
     private final List<Long> waiting = new ArrayList<>();

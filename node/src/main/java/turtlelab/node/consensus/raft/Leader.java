@@ -20,6 +20,8 @@ import turtlelab.node.consensus.wire.ChangeCodec;
 
 /**
  * The leader role: orders and replicates proposals, commits them on a quorum, and confirms reads.
+ *
+ * <p>Invariant: a leader only appends to its log, and never replaces an entry (thesis Figure 3.2).
  */
 final class Leader implements RoleHandler {
     private final RaftState state;
@@ -27,9 +29,16 @@ final class Leader implements RoleHandler {
     private final LeadershipTransfer transfer;
     private final Replication replication;
     private final ReadQueue reads;
+
+    /** No entry after this index is a membership change. The next change waits until it is applied (4.1). */
     private long pendingChange;
+
+    /** The size of the entries after the commit index. It bounds the log of a leader that cannot commit. */
     private long uncommittedBytes;
+
     private int ticksToHeartbeat;
+
+    /** The ticks until the leader next checks that it still hears a quorum (6.2). */
     private int ticksToCheck;
 
     /** Ticks without a completed sync while the other voters have committed past this disk. */
@@ -46,7 +55,8 @@ final class Leader implements RoleHandler {
     }
 
     /**
-     * Accounts for inherited uncommitted entries and appends a no-op in its term (thesis 3.6.2).
+     * Begins the term with an empty entry (6.4). The leader cannot commit the entries that it inherited by counting
+     * their replicas (3.6.2), but committing this entry commits them too.
      */
     void begin() {
         pendingChange = state.log.lastIndex();
@@ -145,7 +155,7 @@ final class Leader implements RoleHandler {
         queueRead(state.self(), id);
     }
 
-    /** Appends commands, or returns why they are rejected. */
+    /** Appends commands to the leader's log (3.5), or returns why they are rejected. */
     Optional<RaftRefusal> propose(List<Bytes> commands) {
         if (transfer.pending()) {
             return Optional.of(RaftRefusal.NO_LEADER);
@@ -160,7 +170,7 @@ final class Leader implements RoleHandler {
         return Optional.empty();
     }
 
-    /** Appends a membership change, or returns why it is rejected. */
+    /** Appends a membership change (4.1), or returns why it is rejected. */
     Optional<RaftRefusal> change(MembershipChange change, Bytes context) {
         if (transfer.pending()) {
             return Optional.of(RaftRefusal.NO_LEADER);
@@ -173,7 +183,7 @@ final class Leader implements RoleHandler {
         return Optional.empty();
     }
 
-    /** Starts a leadership transfer, or returns why it is rejected. */
+    /** Starts a leadership transfer (3.10), or returns why it is rejected. */
     Optional<RaftRefusal> transfer(long id, MemberId to) {
         var progress = replication.of(to);
         if (transfer.pending()) {
@@ -195,6 +205,7 @@ final class Leader implements RoleHandler {
         commit();
     }
 
+    /** Follows a change of the membership. A leader that has applied its own removal steps down (4.2.2). */
     @Override
     public void applied() {
         replication.syncMembers(true);
@@ -226,6 +237,7 @@ final class Leader implements RoleHandler {
         }
     }
 
+    /** Starts a heartbeat round for the waiting reads (6.4), and sends new entries in batches (10.2.2). */
     @Override
     public void flush() {
         if (reads.roundWanted() && state.rules.mayRead(state.log.term(state.commit()), state.term())) {
@@ -249,6 +261,7 @@ final class Leader implements RoleHandler {
         return state.rules.mayStayLeader(active);
     }
 
+    /** Advances a follower's match index, which may complete a majority for further entries (3.5). */
     private void accepted(Progress progress, RaftMessage.AppendAccepted accepted) {
         if (accepted.match() > state.log.lastIndex()) {
             state.out.peerInconsistent(accepted.from() + " has entry " + accepted.match() + " that was never sent");
@@ -268,6 +281,7 @@ final class Leader implements RoleHandler {
         uncommittedBytes += entry.size();
     }
 
+    /** Commits up to the highest entry that a majority has on disk (3.5), if that entry is of this term (3.6.2). */
     private void commit() {
         long index = replication.quorumMatch();
         long before = state.commit();
@@ -291,6 +305,10 @@ final class Leader implements RoleHandler {
         }
     }
 
+    /**
+     * Answers the reads of the open round once a quorum has acknowledged its heartbeat (6.4). That proves that no
+     * later leader existed when the round began, so the commit index of that moment covers every completed write.
+     */
     private void confirmReads() {
         if (!reads.roundOpen() || !state.rules.readConfirmed(replication.quorumAcked(reads.round()))) {
             return;
@@ -305,6 +323,7 @@ final class Leader implements RoleHandler {
         }
     }
 
+    /** Tells the successor to start an election as soon as it has the leader's whole log (3.10). */
     private void maybeSendTimeoutNow(MemberId peer, Progress progress) {
         if (transfer.isTo(peer) && progress.match() == state.log.lastIndex()) {
             state.out.send(new RaftMessage.TimeoutNow(state.self(), peer, state.term()));

@@ -3,7 +3,10 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftRefusal;
 
-/** A leadership transfer requested on this node. It outlives this node's leadership. */
+/**
+ * A leadership transfer that was requested on this node (thesis 3.10). It is kept outside {@link Leader}, because its
+ * outcome is known only after this node has stepped down.
+ */
 final class LeadershipTransfer {
     private final ReadyBuilder out;
     private MemberId to = MemberId.NONE;

@@ -217,6 +217,7 @@ public final class Raft {
         return (Leader) role;
     }
 
+    /** Compares terms first: an older term is rejected, and a newer one is adopted (thesis 3.3). */
     private void routeByTerm(RaftMessage message) {
         if (fromRemoved(message)) {
             state.rejections.add(message, Reason.NOT_MEMBER, message.from());
@@ -253,10 +254,7 @@ public final class Raft {
                 && !(message instanceof RaftMessage.TimeoutNow);
     }
 
-    /**
-     * Whether to ignore a vote request while the leader is active (thesis 4.2.3), or a rejected
-     * leader.
-     */
+    /** Whether to ignore a vote request while a leader is active (4.2.3), or a message of a rejected leader. */
     private boolean ignored(RaftMessage message) {
         if (isLeaderMessage(message) && message.term() == rejectedTerm) {
             state.rejections.add(message, Reason.LEADER_REJECTED, rejectedTerm);
@@ -267,7 +265,7 @@ public final class Raft {
         return wouldDisrupt && message.term() > state.term() && voteHandler.sticksToLeader(message);
     }
 
-    /** Steps down for a higher term, unless that is only the prospective term of a pre-vote. */
+    /** Steps down for a higher term (3.3), except a pre-vote's (9.6). A candidate also yields to a leader (3.4). */
     private void observeTerm(RaftMessage message) {
         boolean hypothetical = message instanceof RaftMessage.PreVoteRequest
                 || (message instanceof RaftMessage.PreVoteResponse response && response.granted());
@@ -294,7 +292,7 @@ public final class Raft {
         }
     }
 
-    /** Sends the current term to a stale leader or pre-candidate (rule 6). */
+    /** Rejects a message of an older term (3.3). A leader or pre-candidate is told this term, and steps down. */
     private void respondToStale(RaftMessage message) {
         var reason = Reason.STALE_REQUEST;
         if (isLeaderMessage(message)) {
@@ -350,6 +348,7 @@ public final class Raft {
             }
         }
 
+        /** An election begins with a new term, and with the candidate's vote for itself (3.4). */
         @Override
         public void becomeCandidate(boolean transfer) {
             leaveRole();

@@ -15,23 +15,47 @@ import turtlelab.node.consensus.raft.log.UnstableLog;
 import turtlelab.node.consensus.raft.tracker.ElectionTimer;
 import turtlelab.node.consensus.raft.tracker.RejectionLog;
 
-/** The state shared by all Raft roles: term, vote, log, commit and applied index, membership. */
+/**
+ * The state that all roles share: term, vote, log, commit and applied index, and membership (thesis Figure 3.1).
+ *
+ * <p>Invariant: {@code applied <= applying <= commit <= log.lastIndex()}. The first three never decrease while the
+ * node runs. Only entries after {@code commit} can be replaced.
+ */
 final class RaftState {
     final RaftConfig config;
     final RaftRules rules;
     final LogWindow log;
+
+    /** How much of the log, the term and the vote has reached the disk. */
     final UnstableLog unstable;
+
+    /** The messages and results that the next {@link Ready} will hand to the engine. */
     final ReadyBuilder out;
+
     final ElectionTimer timer;
     final RejectionLog rejections = new RejectionLog();
 
+    /** The thesis' currentTerm (3.3): the latest term that this node has entered. It never decreases. */
     private long term;
+
+    /** The thesis' votedFor (3.4), or none. Invariant: once it is set, it stays the same for the rest of the term. */
     private MemberId vote;
+
+    /** The leader of the current term, or none if this node knows of none or has lost contact with it. */
     private MemberId leader = MemberId.NONE;
+
+    /** The thesis' commitIndex (3.5): the entries up to here are in the log of every future leader. */
     private long commit;
+
+    /** The thesis' lastApplied: the state machine has executed the entries up to here. */
     private long applied;
+
+    /** The entries up to here have been handed to the state machine, which may still be executing them. */
     private long applying;
+
+    /** The members as of the entry {@code applied}. See {@link RaftRules#onAppend}. */
     private Membership membership;
+
     private List<MemberId> voters;
     private long lastRequest;
 
@@ -106,6 +130,7 @@ final class RaftState {
         return ++lastRequest;
     }
 
+    /** Enters the current or a later term. Only a later term frees the vote (3.4). */
     void enterTerm(long newTerm) {
         if (newTerm != term) {
             term = newTerm;
@@ -129,7 +154,7 @@ final class RaftState {
         }
     }
 
-    /** Replaces the log from the first entry on. */
+    /** Appends a leader's entries, after deleting this node's own entries from the first one's index on (3.5). */
     void replace(List<RaftEntry> entries) {
         long first = entries.getFirst().index();
         if (first <= log.lastIndex()) {
@@ -201,7 +226,11 @@ final class RaftState {
         }
     }
 
-    /** A voter may campaign unless a committed change still waits to be applied (rule 5). */
+    /**
+     * Whether this node may start an election. It must be a voter, and must have applied every committed membership
+     * change. Otherwise it could count votes in a membership that is two changes old, whose majorities need not
+     * overlap with the current ones (4.1).
+     */
     boolean mayCampaign() {
         if (!voters.contains(self())) {
             return false;

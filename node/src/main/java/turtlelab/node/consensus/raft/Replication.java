@@ -12,13 +12,17 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.raft.tracker.Progress;
 import turtlelab.node.consensus.raft.tracker.Quorum;
 
-/** The leader's replicator, which tracks each peer's progress and decides what to send next. */
+/** The leader's side of log replication (thesis 3.5). It tracks each peer's progress and decides what to send. */
 final class Replication {
     /** How long entries are kept for a member that was catching up and has fallen silent. */
     private static final int MAX_SILENT_ELECTIONS = 10;
 
     private final RaftState state;
+
+    /** The progress of every member but the leader itself, including the learners. */
     private final Map<MemberId, Progress> peers = new TreeMap<>();
+
+    /** The number of the latest heartbeat round. Rounds begin at 1; a heartbeat with round 0 asks for no response. */
     private long round;
 
     Replication(RaftState state) {
@@ -46,6 +50,7 @@ final class Replication {
         }
     }
 
+    /** A leader first assumes that a peer has its whole log, and goes back from there if the peer refuses (3.5). */
     private Progress newProgress(boolean active) {
         var limits = state.config.limits();
         return new Progress(state.log.lastIndex() + 1, active, limits.inFlightAppends(), limits.inFlightBytes());
@@ -118,7 +123,7 @@ final class Replication {
         return false;
     }
 
-    /** Whether it has been sent all entries, and has acknowledged those that it lacked. */
+    /** Whether the peer has been sent all committed entries, and has acknowledged those that it lacked. */
     private boolean hasCaughtUp(Progress progress) {
         return progress.state() == Progress.State.REPLICATE
                 && progress.next() > state.commit()
@@ -148,6 +153,10 @@ final class Replication {
         return progress.next() <= state.log.lastIndex() || progress.state() == Progress.State.PROBE;
     }
 
+    /**
+     * Sends the peer its next entries, and returns whether it did. If the leader has already dropped those entries
+     * from memory, it asks the engine to send a snapshot instead (5.1).
+     */
     private boolean sendEntries(MemberId peer, Progress progress) {
         long previous = progress.next() - 1;
         if (state.log.term(previous) < 0) {

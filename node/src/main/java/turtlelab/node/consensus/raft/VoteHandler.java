@@ -20,7 +20,7 @@ final class VoteHandler {
         this.state = state;
     }
 
-    /** Whether the request is ignored because a leader was heard lately. */
+    /** Whether the request is ignored because a leader was heard lately (thesis 4.2.3). */
     boolean sticksToLeader(RaftMessage request) {
         int elapsed = state.timer.elapsed();
         int timeout = state.config.electionTicks();
@@ -35,6 +35,10 @@ final class VoteHandler {
         return true;
     }
 
+    /**
+     * Tells a pre-candidate whether it would get this node's vote (9.6). The answer changes neither the term nor the
+     * vote, so a node may grant several pre-votes for one term.
+     */
     void handle(PreVoteRequest request) {
         boolean granted =
                 (request.term() > state.term() || checkVoteIsFree(request)) && checkLog(request, request.last());
@@ -42,7 +46,10 @@ final class VoteHandler {
         state.out.send(new PreVoteResponse(state.self(), request.from(), term, granted));
     }
 
-    /** Handles a vote request of the current term. */
+    /**
+     * Handles a RequestVote of the current term. The vote is granted if it is still free (3.4) and the candidate's
+     * log is up to date (3.6.1). The response leaves only after the vote is on disk (3.8).
+     */
     void handle(VoteRequest request) {
         boolean granted = checkVoteIsFree(request) && checkLog(request, request.last());
         if (granted) {
@@ -52,6 +59,10 @@ final class VoteHandler {
         state.out.send(new VoteResponse(state.self(), request.from(), state.term(), granted));
     }
 
+    /**
+     * A node votes for at most one candidate in a term, so at most one can win a majority (3.4). A repeated request
+     * of that candidate is granted again, because the first response may have been lost.
+     */
     private boolean checkVoteIsFree(RaftMessage request) {
         if (state.vote().equals(request.from())) {
             return true;

@@ -12,9 +12,15 @@ import turtlelab.node.consensus.RaftEntry;
  * A ring buffer, so truncating either end copies nothing.
  */
 public final class LogWindow {
+    /** The entries, each at its index modulo the length. Invariant: the length is a power of two. */
     private @Nullable RaftEntry[] ring = new RaftEntry[1024];
+
+    /** The last entry that was dropped. Its term is kept for the consistency check of the next entry (thesis 5.1). */
     private LogPosition start;
+
+    /** The number of entries. Invariant: their indexes follow {@code start} without a gap. */
     private int size;
+
     private long bytes;
 
     public LogWindow(LogPosition start) {

@@ -14,11 +14,23 @@ import turtlelab.node.consensus.LogPosition;
  */
 public final class UnstableLog {
     private final Deque<Pending> pending = new ArrayDeque<>();
+
+    /** The number of the latest disk task. */
     private long number;
+
+    /** The log in memory is synced up to this index. Invariant: {@code persisted < unsavedFrom}. */
     private long persisted;
+
+    /** The index of the first entry that has not been given to a disk task yet. */
     private long unsavedFrom;
+
+    /** The hard state in the latest disk task, which may not be synced yet. */
     private HardState saved;
+
+    /** The hard state that is synced, and would therefore survive a crash (thesis 3.8). */
     private HardState onDisk;
+
+    /** The position of an installed snapshot at which the log on disk must still be restarted, if any. */
     private @Nullable LogPosition restart;
 
     public UnstableLog(HardState saved, long persisted) {
@@ -46,7 +58,7 @@ public final class UnstableLog {
         limit(index - 1);
     }
 
-    /** A snapshot, durable in the state, replaced the log. */
+    /** Records that a snapshot, which is already durable in the state machine, has replaced the log. */
     public void restart(LogPosition position) {
         restart = position;
         limit(position.index());
@@ -54,7 +66,7 @@ public final class UnstableLog {
         unsavedFrom = position.index() + 1;
     }
 
-    /** Tasks up to the number are synced. */
+    /** Records that the disk tasks up to this number are synced. */
     public void done(long upTo) {
         while (!pending.isEmpty() && pending.getFirst().number() <= upTo) {
             var task = pending.removeFirst();

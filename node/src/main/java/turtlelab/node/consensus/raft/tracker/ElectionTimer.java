@@ -2,12 +2,19 @@ package turtlelab.node.consensus.raft.tracker;
 
 import java.util.random.RandomGenerator;
 
-/** A tick counter for the election timeout, which is randomized on each reset. */
+/**
+ * A tick counter for the election timeout. Each reset draws a new random timeout, so that one node usually times out
+ * well before the others, and split votes are rare (thesis 3.4).
+ */
 public final class ElectionTimer {
     private final int electionTicks;
     private final int heartbeatTicks;
     private final RandomGenerator random;
+
+    /** The ticks that have passed of the current timeout. */
     private int elapsed;
+
+    /** The length of the current timeout. Invariant: {@code electionTicks <= timeout < 2 * electionTicks}. */
     private int timeout;
 
     public ElectionTimer(int electionTicks, int heartbeatTicks, RandomGenerator random) {
@@ -41,7 +48,7 @@ public final class ElectionTimer {
         return true;
     }
 
-    /** Leaves only a few heartbeat intervals, for when there is probably no leader. */
+    /** Makes the timer expire within three heartbeat intervals. It is used when there is probably no leader. */
     public void shorten() {
         int left = heartbeatTicks + random.nextInt(2 * heartbeatTicks);
         elapsed = Math.max(elapsed, timeout - left);

@@ -20,16 +20,42 @@ public final class Progress {
         SNAPSHOT
     }
 
+    /** The appends that were sent but not yet acknowledged. It is empty unless the state is REPLICATE. */
     private final InFlight inFlight;
+
     private State state = State.PROBE;
+
+    /**
+     * The thesis' matchIndex (3.5): the follower's log is known to be on its disk, and to equal the leader's, up to
+     * this index. Invariant: it never decreases during a term. Commits are counted from it.
+     */
     private long match;
+
+    /**
+     * The thesis' nextIndex: the index of the next entry to send. It is a guess, which a refusal lowers. Invariant:
+     * {@code match < next}. In REPLICATE, the entries between the two are in flight (10.2.2).
+     */
     private long next;
+
+    /** In PROBE, whether the next append must wait for a response or for the next heartbeat interval. */
     private boolean probeSent;
+
+    /** Whether the follower was heard within the last election timeout. CheckQuorum counts these (6.2). */
     private boolean active;
+
+    /** The ticks since the follower was last heard, or since this leader began to track it. */
     private long silentTicks;
+
+    /** Whether the follower has accepted an append in this heartbeat interval. If not, appends may have been lost. */
     private boolean ackedSinceHeartbeat = true;
+
+    /** The highest commit index that the messages sent so far allow the follower to adopt. */
     private long sentCommit;
+
+    /** The latest heartbeat round that the follower has acknowledged. Reads are confirmed by it (6.4). */
     private long lastRound;
+
+    /** The leader's last index at the moment when the follower needed a snapshot; 0 unless it is catching up. */
     private long catchUpGoal;
 
     public Progress(long next, boolean active, int maxInFlight, int maxBytes) {
@@ -42,17 +68,14 @@ public final class Progress {
         return state;
     }
 
-    /** Last index known to be on the member's disk and to equal the leader's log. */
     public long match() {
         return match;
     }
 
-    /** Index of the next entry to send. */
     public long next() {
         return next;
     }
 
-    /** Whether it was heard within the last election timeout. */
     public boolean active() {
         return active;
     }
@@ -62,7 +85,6 @@ public final class Progress {
         silentTicks = 0;
     }
 
-    /** Ticks since it was last heard, or since this leader began to track it. */
     public long silentTicks() {
         return silentTicks;
     }
@@ -74,7 +96,6 @@ public final class Progress {
         }
     }
 
-    /** The last heartbeat round that it acknowledged. */
     public long lastRound() {
         return lastRound;
     }
@@ -91,7 +112,7 @@ public final class Progress {
         };
     }
 
-    /** An append with entries up to the index went out. */
+    /** Records that an append with entries up to {@code lastIndex} was sent. */
     public void sent(long lastIndex, long bytes, long commit) {
         sentCommit = Math.max(sentCommit, Math.min(commit, lastIndex));
         if (state == State.PROBE) {
@@ -165,12 +186,11 @@ public final class Progress {
         inFlight.clear();
     }
 
-    /** Whether it needed a snapshot, and the leader still keeps the entries after that for it. */
+    /** Whether the follower needed a snapshot, and the leader still keeps the entries that follow it. */
     public boolean isCatchingUp() {
         return catchUpGoal > 0;
     }
 
-    /** The last index of the leader when it fell behind the log in memory. */
     public long catchUpGoal() {
         return catchUpGoal;
     }

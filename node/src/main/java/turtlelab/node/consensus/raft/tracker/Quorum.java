@@ -2,7 +2,10 @@ package turtlelab.node.consensus.raft.tracker;
 
 import java.util.Arrays;
 
-/** Majority calculations for elections and commits. */
+/**
+ * Majority calculations for elections (thesis 3.4) and commits (3.5). Raft's safety rests on the fact that any two
+ * majorities of the same voters have a voter in common.
+ */
 public final class Quorum {
     /** The result of an election so far. */
     public enum Vote {
@@ -18,7 +21,10 @@ public final class Quorum {
         return voters / 2 + 1;
     }
 
-    /** The highest index that a majority has; 0 when there are no voters. Sorts the array. */
+    /**
+     * The highest index that a majority has, or 0 without voters. For the match indexes 4, 7 and 9 it is 7. This
+     * method sorts the array.
+     */
     public static long committed(long[] matches) {
         if (matches.length == 0) {
             return 0;

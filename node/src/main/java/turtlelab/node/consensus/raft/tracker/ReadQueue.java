@@ -11,8 +11,13 @@ import turtlelab.node.base.MemberId;
  */
 public final class ReadQueue {
     private final int limit;
+
+    /** The reads for the next round. They cannot join the open one, whose heartbeats were sent before they arrived. */
     private final List<PendingRead> waiting = new ArrayList<>();
+
+    /** The reads that the open round will confirm. It is empty exactly when no round is open. */
     private final List<PendingRead> inRound = new ArrayList<>();
+
     private long round;
     private long index;
 
@@ -54,7 +59,7 @@ public final class ReadQueue {
         return index;
     }
 
-    /** The round is confirmed: these may read at {@link #index}. */
+    /** Ends the confirmed round, and returns the reads that may now be served at {@link #index}. */
     public List<PendingRead> close() {
         var confirmed = List.copyOf(inRound);
         inRound.clear();
