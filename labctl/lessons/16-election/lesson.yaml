@@ -131,7 +131,7 @@ steps:
       - labctl time deliver --until-idle
   - name: announce
     check:
-      - now: { healthy: 2 }
+      - now: { healthy: at least 2 }
         else: The other node knows no leader yet.
     hints:
       - If the append was lost, `labctl time next` advances to the next heartbeat.

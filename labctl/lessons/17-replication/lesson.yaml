@@ -22,6 +22,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - now: { node: turtle1, entry: color, replicas: 1 }
         else: The leader has no entry for color yet.
     hints:
@@ -44,6 +46,8 @@ steps:
         else: Time was resumed.
       - never: { entry: color, committed: at least 1 }
         else: The entry was committed before you answered.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - once: { answered: "{turtle1.commit-index}" }
         else: Look for `prevLogIndex` beside the first held append.
     hints:
@@ -67,6 +71,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - now: { entry: color, replicas: at least 2 }
         else: No follower has the entry.
     hints:
@@ -87,6 +93,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - now: { node: turtle1, entry: color, committed: 1 }
         else: The leader has not received an acknowledgement.
     hints:

@@ -34,6 +34,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle3 }
+        else: This step needs turtle3 as the leader of the latest term.
       - once: { answered: "{leader.name}" }
         else: Compare their terms with the term of the follower.
     hints:
@@ -57,6 +59,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle3 }
+        else: This step needs turtle3 as the leader of the latest term.
       - now: { node: turtle1, role: follower }
         else: turtle1 has not seen a higher term yet.
     hints:
@@ -82,8 +86,10 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
-      - never: { entry: draft, replicas: none }
+      - never: { node: turtle1, entry: draft, replicas: none }
         else: The log was repaired before you answered.
+      - never: { deposed: turtle3 }
+        else: This step needs turtle3 as the leader of the latest term.
       - now: { node: turtle1, is: healthy }
         else: turtle1 has not received the append of turtle3.
       - now: { held: not append-refused }

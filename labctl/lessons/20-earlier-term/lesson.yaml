@@ -38,6 +38,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - once: { answered: turtle3 }
         else: Compare the terms of the entries, not those of the nodes.
     hints:
@@ -61,6 +63,12 @@ steps:
         else: Time was resumed.
       - never: { entry: report, committed: at least 1 }
         else: An entry of the leader's own term has reached turtle2 and committed report.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
+      - never: { node: turtle2, newer-than: turtle3 }
+        else: turtle2 has received an entry of the leader's own term, so it will never vote for turtle3.
+      - never: { node: turtle3, entry: report, replicas: 1 }
+        else: turtle3 has received report, so no node has another entry at that index.
       - now: { entry: report, replicas: 2 }
         else: turtle2 does not have report yet.
       - now: { held: append }
@@ -88,12 +96,16 @@ steps:
         else: Time was resumed.
       - never: { entry: report, committed: at least 1 }
         else: An entry of the leader's own term has reached turtle2 and committed report.
+      - never: { node: turtle2, newer-than: turtle3 }
+        else: turtle2 has received an entry of the leader's own term, so it will never vote for turtle3.
+      - never: { node: turtle3, entry: report, replicas: 1 }
+        else: turtle3 has received report, so no node has another entry at that index.
       - now: { leader: turtle3 }
         else: turtle3 has not been elected.
       - now: { node: turtle2, entry: report, replicas: none }
         else: turtle2 still has report.
     hints:
-      - "If turtle2 got a later entry, turtle3 cannot win: `labctl lesson retry` starts over."
+      - turtle2 ignores an election for as long as it trusts turtle1. A crash of turtle1 ends that.
     solve:
       - labctl kill turtle1
       - labctl time timeout turtle3
@@ -144,6 +156,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - now: { node: turtle1, entry: report, committed: 1 }
         else: turtle1 does not know of a majority for an entry of its own term.
     hints:
@@ -164,6 +178,9 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { node: turtle2, newer-than: not turtle3 }
+        unless: { node: turtle2, held: pre-vote-refused }
+        else: The log of turtle3 has caught up, so turtle2 has no reason to refuse it.
       - once: { node: turtle2, held: pre-vote-refused }
         else: No response of turtle2 was seen. Let turtle3 time out, and deliver only its pre-vote.
     hints:

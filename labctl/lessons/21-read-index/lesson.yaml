@@ -23,6 +23,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - once: { request: get, key: color, at: turtle1, serializable: false, result: ok }
         else: turtle1 has not completed a linearizable read of color. etcdctl needs `--command-timeout 10m`.
     hints:
@@ -49,6 +51,8 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
+      - never: { deposed: turtle1 }
+        else: This step needs turtle1 as the leader of the latest term.
       - once: { request: get, key: color, at: turtle2, serializable: false, result: ok }
         else: turtle2 has not completed a linearizable read of color.
     hints:
@@ -69,8 +73,10 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
-      - never: { node: turtle1, role: follower }
-        else: turtle1 has learned of the new term too early.
+      - never: { node: turtle1, role: not leader }
+        else: turtle1 has stepped down too early.
+      - never: { node: turtle1, is: stopped }
+        else: turtle1 has stopped, so it no longer takes itself for the leader.
       - now: { leader: not turtle1 }
         else: No other node has been elected.
       - now: { key: color, value: blue }
@@ -103,8 +109,10 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed.
-      - never: { node: turtle1, role: follower }
-        else: turtle1 has learned of the new term too early.
+      - never: { node: turtle1, role: not leader }
+        else: turtle1 has stepped down too early.
+      - never: { node: turtle1, is: stopped }
+        else: turtle1 has stopped, so it no longer takes itself for the leader.
       - once: { request: get, key: color, at: turtle1, serializable: true, result: ok }
         else: turtle1 has not served a serializable read of color.
       - once: { answered: green }

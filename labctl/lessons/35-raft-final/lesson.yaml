@@ -28,6 +28,14 @@ steps:
         else: Time was resumed.
       - never: { entry: second, committed: at least 1 }
         else: second is committed, and can no longer be lost.
+      - never: { entry: second, replicas: at least 2 }
+        else: second is on a majority, so every future leader will have it.
+      - never: { deposed: turtle1 }
+        unless: { entry: first, replicas: at least 2 }
+        else: turtle1 has lost its leadership before any follower had first.
+      - never: { entry: first, in-transit: none }
+        unless: { entry: first, replicas: at least 2 }
+        else: Both appends of first are gone, and turtle1 would send first again only together with second.
       - now: { leader: not turtle1 }
         else: No other node has been elected.
       - now: { entry: first, committed: 3 }

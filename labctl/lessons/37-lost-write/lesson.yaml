@@ -27,13 +27,11 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
-      - once: { request: put, key: order, result: ok }
-        else: The client has not been told OK.
-      - now: { violated: state-machine-safety }
-        else: No two nodes have committed different entries at one index.
+      - now: { violated: leader-completeness }
+        else: No node has been elected without a committed entry. If all three have order, undo, or put a new key.
     hints:
       - A write is acknowledged once two nodes have it. The third need not hear of it.
-      - A node that knows an entry to be committed will not give it up. Who has to know?
+      - Without the restriction, a node that has the write votes for one that lacks it.
       - Crash the leader, and let the node without the write time out.
     solve:
       - labctl time deliver --among turtle1,turtle2 --kind append,append-accepted --until-idle
@@ -41,8 +39,8 @@ steps:
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:
-      - labctl time deliver --to turtle3
-      - labctl time deliver --from turtle3
+      - labctl time drop --to turtle2
+      - labctl time deliver --until-idle
       - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time drop --all

@@ -42,11 +42,20 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
-      - now: { violated: state-machine-safety }
-        else: No two nodes have committed different entries at one index.
+      - never: { node: turtle2, newer-than: turtle3 }
+        unless: { violated: leader-completeness }
+        else: turtle2 has received an entry of the leader's own term, so it will never vote for turtle3.
+      - never: { node: turtle3, entry: report, replicas: 1 }
+        unless: { violated: leader-completeness }
+        else: turtle3 has received report, so no node has another entry at that index.
+      - never: { deposed: turtle1 }
+        unless: { entry: report, committed: at least 1 }
+        else: turtle1 has lost its leadership before it committed report.
+      - now: { violated: leader-completeness }
+        else: No node has been elected without a committed entry.
     hints:
       - Which node has another entry at the index of report, and of which term?
-      - Let turtle1 commit report, but keep its own no-op and the news of the commit from turtle2.
+      - Let turtle1 commit report, but keep its own no-op from turtle2.
       - Then crash turtle1, and let turtle3 time out.
     solve:
       - labctl time deliver --kind append

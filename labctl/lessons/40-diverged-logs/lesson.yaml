@@ -34,6 +34,9 @@ steps:
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
+      - never: { node: turtle1, entry: draft, replicas: none }
+        unless: { violated: state-machine-safety }
+        else: An append has replaced draft at turtle1.
       - now: { violated: state-machine-safety }
         else: No two nodes have committed different entries at one index.
     hints:

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { completeLine } from "../../main/resources/turtlelab/classroom/page/model/completion.js";
+import { findReasons } from "../../main/resources/turtlelab/classroom/page/model/exchanges.js";
 import { Frames } from "../../main/resources/turtlelab/classroom/page/model/frames.js";
 import { Journal } from "../../main/resources/turtlelab/classroom/page/model/journal.js";
 import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
@@ -229,4 +230,24 @@ test("Tab extends a word as far as all candidates agree", () => {
   assert.equal(completeLine("labctl st", ["start", "status"]), "labctl sta");
   assert.equal(completeLine("labctl sto", ["stop"]), "labctl stop ");
   assert.equal(completeLine("labctl x", []), "labctl x");
+});
+
+function pausedAfter(...events) {
+  const journal = new Journal();
+  journal.add([clock(0, 0), ...events], 1000);
+  return journal.latest;
+}
+
+test("a reason goes to the message that had arrived, whichever was reported first", () => {
+  const rejection = { type: "rejection", at: 310, from: "a", to: "b", kind: "vote", term: 3, reason: "refuses it" };
+  const vote = (at, number, arrives) => message(at, number, "passed", { term: 3, arrives });
+  const state = pausedAfter(vote(100, 1, 100), rejection, vote(320, 2, 300), vote(500, 3, 500));
+  assert.deepEqual([...findReasons(state)], [[2, "b refuses it."]]);
+});
+
+test("each call has one request and one response, also if its node is killed", () => {
+  const call = (number, response) => ({ type: "call", at: 1, name: "a", number, request: "get k", response });
+  const { sent } = pausedAfter(call(1), call(1), call(2, "v"), node(2, "a", "stopped"));
+  assert.deepEqual(sent.map((it) => [it.number, it.response]),
+    [[1, undefined], [2, undefined], [2, "v"], [1, "connection lost"]]);
 });

@@ -45,7 +45,7 @@ record ManualStepper(
         var selected = select(selector, scope);
         var left = selected;
         while (!left.isEmpty() && !deadline.isOver()) {
-            // A challenge needs the effect of each single move.
+            // Repeating the moves needs the effect of each single one.
             happened.addAll(deliverTogether(moves.isEnabled() ? left.subList(0, 1) : oldestPerReceiver(left)));
             left = matching(selector).stream()
                     .filter(it -> scope == MessageSelector.Scope.UNTIL_IDLE || selected.contains(it))
@@ -66,10 +66,12 @@ record ManualStepper(
 
     private List<String> deliverTogether(List<MessageEvent> messages) throws IOException, InterruptedException {
         var before = inspector.poll();
-        var happened = new ArrayList<String>();
+        var outcomes = new LinkedHashMap<String, String>();
         for (var message : messages) {
             record(Move.Kind.DELIVER, message);
-            happened.add(outcome(message, control.deliverHeld(message.number(), isVisible), "delivered"));
+            outcomes.put(
+                    message.link().to(),
+                    outcome(message, control.deliverHeld(message.number(), isVisible), "delivered"));
         }
         var numbers = messages.stream().map(MessageEvent::number).toList();
         var deadline = Deadline.in(DELIVERY_TIMEOUT, time);
@@ -79,7 +81,14 @@ record ManualStepper(
         }
         deadline = Deadline.in(ARRIVAL_TIMEOUT, time);
         var _ = deadline.await(POLL_INTERVAL, () -> haveArrived(messages, before));
-        happened.addAll(changesSince(before));
+        var changes = changesSince(before);
+        var after = inspector.poll();
+        var happened = new ArrayList<String>();
+        outcomes.forEach((receiver, outcome) -> {
+            happened.add(outcome);
+            RaftStatusDiff.ofRejections(receiver, before, after).forEach(it -> happened.add(it + "."));
+        });
+        happened.addAll(changes);
         return happened;
     }
 
@@ -107,10 +116,10 @@ record ManualStepper(
         }
     }
 
-    /** Notes a move that is about to be made, if this is a challenge. */
+    /** Notes a move that is about to be made, if the lab logs its moves. */
     void record(Move.Kind kind, List<String> words) throws IOException {
         if (moves.isEnabled()) {
-            moves.add(new Move(kind, words, summarize()));
+            moves.add(kind, words, summarize());
         }
     }
 

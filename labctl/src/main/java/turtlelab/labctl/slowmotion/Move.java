@@ -9,13 +9,14 @@ import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.fault.relay.MessageEvent;
 
 /**
- * One thing that a learner did in a challenge, in a form that fits another run.
+ * One thing that a participant did while time was paused, in a form that fits another run.
  *
  * @param words a message's sender, receiver, kind and place among those like it; a node; or the
  *     arguments of a command
  * @param before the running nodes just before it
+ * @param continues whether the same command has also made the move before it
  */
-public record Move(Kind kind, List<String> words, Map<String, NodeSummary> before) {
+public record Move(Kind kind, List<String> words, Map<String, NodeSummary> before, boolean continues) {
     /** What was done. */
     public enum Kind {
         DELIVER,
@@ -26,6 +27,10 @@ public record Move(Kind kind, List<String> words, Map<String, NodeSummary> befor
         COMMAND,
         /** A client request, which may wait for later moves. */
         REQUEST,
+        /** Time has begun to run, so that nothing after it can be repeated. */
+        RESUME,
+        /** No move: the lesson has gone on to its next step. */
+        STEP,
         /** No move: it only carries the final state. */
         END
     }
@@ -66,6 +71,8 @@ public record Move(Kind kind, List<String> words, Map<String, NodeSummary> befor
                         .dropWhile(it -> !it.matches("get|put|del"))
                         .limit(2)
                         .collect(Collectors.joining(" "));
+            case RESUME -> "resume time";
+            case STEP -> "next step";
             case END -> "stop";
         };
     }

@@ -8,14 +8,26 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.labctl.lab.SharedFile;
 
-/** The moves of a challenge, one JSON line each. Without its file nothing is logged. */
-public record MoveLog(Path file) {
+/**
+ * The moves in a paused lesson's lab, one JSON line each. Without its file nothing is logged. The moves that one
+ * instance adds count as one command.
+ */
+public final class MoveLog {
     private static final long MAX_BYTES = 2 << 20;
 
-    /** Loaded only in a challenge. */
+    private final Path file;
+    private boolean hasAdded;
+
+    public MoveLog(Path file) {
+        this.file = file;
+    }
+
+    /** Loaded only in a lab that logs its moves. */
     private static final class Mapper {
         static final JsonMapper JSON = new JsonMapper();
 
@@ -26,13 +38,28 @@ public record MoveLog(Path file) {
         AtomicFile.writePrivately(file, "");
     }
 
+    /** Replaces the logged moves. */
+    public void write(List<Move> moves) {
+        AtomicFile.writePrivately(file, moves.stream().map(MoveLog::toLine).collect(Collectors.joining()));
+    }
+
+    private static String toLine(Move move) {
+        return Mapper.JSON.valueToTree(move) + "\n";
+    }
+
+    /** Whether later moves may be missing. */
+    public boolean isFull() {
+        return file.toFile().length() >= MAX_BYTES;
+    }
+
     public boolean isEnabled() {
         return Files.exists(file);
     }
 
-    void add(Move move) throws IOException {
-        if (Files.size(file) < MAX_BYTES) {
-            Files.writeString(file, Mapper.JSON.writeValueAsString(move) + "\n", StandardOpenOption.APPEND);
+    void add(Move.Kind kind, List<String> words, Map<String, NodeSummary> before) throws IOException {
+        if (!isFull()) {
+            Files.writeString(file, toLine(new Move(kind, words, before, hasAdded)), StandardOpenOption.APPEND);
+            hasAdded = true;
         }
     }
 

@@ -57,6 +57,11 @@ public record NodeSummary(String role, String vote, String response, String log,
         return refused.isEmpty() ? "agrees" : "refuses " + String.join(" and ", refused);
     }
 
+    /** Whether the node has the same role, term and last entry in another run. */
+    public boolean hasRoleAndLogOf(NodeSummary other) {
+        return role.equals(other.role) && log.equals(other.log);
+    }
+
     /**
      * What one move did to a node.
      *

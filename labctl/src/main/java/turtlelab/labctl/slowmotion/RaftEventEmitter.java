@@ -20,6 +20,7 @@ final class RaftEventEmitter {
     private final String node;
     private final Map<String, String> names;
     private final Consumer<LabEvent> listener;
+    private final StageEventEmitter stage;
     private final Throttle roles = new Throttle(250);
     private final Throttle timers = new Throttle(250);
     private final Throttle slowTimers = new Throttle(100);
@@ -62,6 +63,7 @@ final class RaftEventEmitter {
         this.node = node;
         this.names = names;
         this.listener = listener;
+        stage = new StageEventEmitter(node, listener);
     }
 
     /**
@@ -106,6 +108,7 @@ final class RaftEventEmitter {
             emitLog(report.log(), whole);
             emitProgress(report, whole);
         }
+        stage.emit(report, slowed);
     }
 
     private void emitProgress(RaftStatusReport report, boolean evenIfUnchanged) {

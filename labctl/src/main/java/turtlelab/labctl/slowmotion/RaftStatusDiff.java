@@ -23,6 +23,20 @@ final class RaftStatusDiff {
         return of(before, after, RaftStatusDiff::log);
     }
 
+    /** The reasons for which this node has refused or ignored a message in between. */
+    static List<String> ofRejections(
+            String node, Map<String, RaftStatusReport> before, Map<String, RaftStatusReport> after) {
+        var then = before.get(node);
+        var now = after.get(node);
+        if (then == null || now == null) {
+            return List.of();
+        }
+        return now.rejections().stream()
+                .filter(it -> !then.rejections().contains(it))
+                .map(it -> node + " " + it.reason())
+                .toList();
+    }
+
     private static List<String> of(
             Map<String, RaftStatusReport> before,
             Map<String, RaftStatusReport> after,

@@ -63,6 +63,11 @@ public record TimeController(LiveLab lab, boolean isVisible) {
                 : List.of();
     }
 
+    /** The messages that are held, or delivered but still on their way. */
+    public List<MessageEvent> inTransit() throws InterruptedException {
+        return call(control -> control.state().messages());
+    }
+
     /** Sets the clock speed and returns once all nodes use it. */
     public void set(ClockSpeed clockSpeed) throws InterruptedException {
         if (clockSpeed == ClockSpeed.FULL && lab.faultDaemon().pace() == ClockSpeed.FULL) {
@@ -75,6 +80,9 @@ public record TimeController(LiveLab lab, boolean isVisible) {
         var obstacle = new SlowMotionMessages(lab).unsupportedReason();
         if (clockSpeed != ClockSpeed.FULL && obstacle.isPresent()) {
             throw refusal(obstacle.get());
+        }
+        if (clockSpeed != ClockSpeed.HAND) {
+            recordMove(Move.Kind.RESUME, List.of());
         }
         call(control -> {
             control.set(clockSpeed, clockSpeed == ClockSpeed.FULL ? Duration.ZERO : maxMessageDelay());
@@ -131,7 +139,7 @@ public record TimeController(LiveLab lab, boolean isVisible) {
         return step(it -> it.expireTimers(nodes.stream().map(NodeSpec::name).toList()));
     }
 
-    /** Notes a move that is about to be made, if this is a challenge. */
+    /** Notes a move that is about to be made, if the lab logs its moves. */
     public void recordMove(Move.Kind kind, List<String> words) throws InterruptedException {
         if (new MoveLog(lab.folder().moves()).isEnabled()) {
             var _ = step(it -> {

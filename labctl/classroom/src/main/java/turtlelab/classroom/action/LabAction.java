@@ -68,6 +68,7 @@ public record LabAction(Type verb, List<String> words) {
         LESSON_HINT,
         LESSON_SOLVE,
         LESSON_RESET,
+        LESSON_UNDO,
         /** Begins the step with this number. */
         LESSON_RETRY(ArgType.NUMBER),
         LESSON_NEXT,

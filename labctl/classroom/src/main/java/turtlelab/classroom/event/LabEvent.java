@@ -75,6 +75,21 @@ public sealed interface LabEvent {
             Map<String, Long> fields)
             implements LabEvent {}
 
+    /**
+     * A node has refused or ignored a message in slow motion.
+     *
+     * @param prevLogIndex that of an append, and otherwise 0
+     * @param reason a clause that follows the receiver's name
+     */
+    @JsonTypeName("rejection")
+    record Rejection(String from, String to, String kind, long term, long prevLogIndex, String reason)
+            implements LabEvent {}
+
+    /** A client's request to a node in slow motion; published again under the same number with its response. */
+    @JsonTypeName("call")
+    record Call(String name, long number, String request, Optional<String> response, boolean failed)
+            implements LabEvent {}
+
     /** A leader's view of the other members' logs; repeated each second while it leads. */
     @JsonTypeName("progress")
     record Progress(String name, List<PeerIndexes> peers) implements LabEvent {}
@@ -192,6 +207,7 @@ public sealed interface LabEvent {
      * @param warnings why an action would make it a dead end, by the verb and its node or key
      * @param wasChecked whether the learner has asked what is missing
      * @param result what a challenge has shown
+     * @param undo the move that {@code lesson undo} would take back
      */
     record StepGuide(
             List<String> tools,
@@ -199,7 +215,8 @@ public sealed interface LabEvent {
             boolean wasChecked,
             boolean deadEnd,
             Optional<String> result,
-            boolean settingUp) {}
+            boolean settingUp,
+            Optional<String> undo) {}
 
     /** The built-in lessons and incidents, and the names of the completed lessons. */
     @JsonTypeName("course")

@@ -82,7 +82,7 @@ final class EventWindow {
         return switch (event) {
             case LabEvent.Log _, LabEvent.Patience _, LabEvent.Message _, LabEvent.Flow _ -> false;
             case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Progress _ -> false;
-            case LabEvent.Metrics _ -> false;
+            case LabEvent.Metrics _, LabEvent.Rejection _, LabEvent.Call _ -> false;
             default -> true;
         };
     }

@@ -79,6 +79,7 @@ public record LessonStep(
     /** All that it checks or waits for. */
     public Stream<Clauses> clauses() {
         var awaited = lines().flatMap(LessonLine::clauses);
-        return Stream.concat(check.stream().map(StepCondition::clauses), awaited);
+        var checked = check.stream().flatMap(it -> Stream.concat(Stream.of(it.clauses()), it.unless().stream()));
+        return Stream.concat(checked, awaited);
     }
 }

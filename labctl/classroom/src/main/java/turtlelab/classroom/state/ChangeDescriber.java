@@ -45,7 +45,9 @@ public record ChangeDescriber(LabViewState before) {
             case PAUSED -> "is paused";
             case UNKNOWN -> was.get() == Health.STOPPED ? "starts" : "does not respond";
             case HEALTHY -> before.responds(node.name()) ? "" : "responds";
-            case UNHEALTHY -> "cannot serve: " + node.reason();
+            // In slow motion, the election itself says that there is no leader.
+            case UNHEALTHY ->
+                before.rate() < 1 && node.reason().endsWith("no leader") ? "" : "cannot serve: " + node.reason();
         };
         return about(Topic.NODE, node.name(), text);
     }

@@ -251,7 +251,8 @@ public final class LabViewState {
             case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
             case LabEvent.Patience _, LabEvent.Progress _, LabEvent.Metrics _, LabEvent.Message _, LabEvent.Flow _ ->
                 Optional.empty();
-            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Moment _ -> Optional.empty();
+            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Rejection _, LabEvent.Call _, LabEvent.Moment _ ->
+                Optional.empty();
         };
         return name.map(it -> new Slot(event.getClass(), it));
     }

@@ -26,6 +26,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
             LessonHintCommand.class,
             LessonSolveCommand.class,
             LessonNextCommand.class,
+            LessonUndoCommand.class,
             LessonRetryCommand.class,
             LessonResetCommand.class,
             LessonStopCommand.class,

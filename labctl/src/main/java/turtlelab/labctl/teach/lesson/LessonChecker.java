@@ -107,7 +107,11 @@ public final class LessonChecker {
             return new LessonSession(lesson, progress, timeline.placeholders(), true, List.of(), Optional.empty());
         }
         boolean isGone = lessonSetup.size() > 0 && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
-        var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions(lesson, progress.step()));
+        var unmet = isGone
+                ? List.of(GONE)
+                : timeline.unmet(conditions(lesson, progress.step())).stream()
+                        .map(this::offerUndo)
+                        .toList();
         return new LessonSession(
                 lesson,
                 progress,
@@ -115,6 +119,12 @@ public final class LessonChecker {
                 false,
                 unmet,
                 findResult(lesson, progress, timeline.observations()));
+    }
+
+    private String offerUndo(String feedback) {
+        return feedback.endsWith(StepHistory.DEAD_END) && describeLastMove().isPresent()
+                ? feedback + " `labctl lesson undo` takes back only your last move."
+                : feedback;
     }
 
     private Optional<String> findResult(Lesson lesson, LessonProgress progress, List<LessonObservation> history) {
@@ -128,6 +138,11 @@ public final class LessonChecker {
                 .flatMap(it -> checker.findViolation(it).stream())
                 .findFirst()
                 .map("Violated! "::concat);
+    }
+
+    /** The move that {@code lesson undo} would take back. */
+    Optional<String> describeLastMove() {
+        return UndoPlan.find(folder).map(UndoPlan::describe);
     }
 
     /** The page's actions that would make the step a dead end, each with the reason. */

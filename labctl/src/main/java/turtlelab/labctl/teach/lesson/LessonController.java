@@ -3,6 +3,7 @@ package turtlelab.labctl.teach.lesson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -101,7 +102,7 @@ public final class LessonController {
         if (createsLab) {
             checkStart(lesson, store.target(), replace);
         }
-        var moves = readMoves();
+        var moves = lesson.step(session.progress().step() + 1).repeatsMoves() ? readMoves() : List.<Move>of();
         var next = store.change(session.progress(), LessonProgress::next);
         if (createsLab) {
             removeLab();
@@ -121,17 +122,26 @@ public final class LessonController {
         if (lab.isPresent()) {
             new TimeController(lab.get()).recordMove(Move.Kind.END, List.of());
         }
-        return new MoveLog(host.folder().moves()).read();
+        return new MoveLog(host.folder().moves())
+                .read().stream().filter(it -> it.kind() != Move.Kind.STEP).toList();
     }
 
     /** A line may fail, since the learner may have skipped a step or done its work. */
-    private void beginStep(Lesson lesson, LessonProgress progress) throws InterruptedException {
+    void beginStep(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        var log = new MoveLog(host.folder().moves());
+        var moves = new ArrayList<>(log.read());
+        if (progress.step() > 1 && lesson.step(progress.step()).start().isEmpty()) {
+            moves.add(new Move(Move.Kind.STEP, List.of(), Map.of(), false));
+        }
         if (checker.canCreate(lesson.startOf(progress.step()))) {
             for (var line : lesson.step(progress.step()).before()) {
                 new LessonLineRunner(host, checker, lesson, _ -> {}, true)
                         .execute(line, progress)
                         .ifPresent(it -> host.showProgress("While preparing this step: " + it));
             }
+        }
+        if (log.isEnabled()) {
+            log.write(moves); // without the step's own lines, which are not the participant's moves
         }
         checker.begin(lesson, progress);
     }

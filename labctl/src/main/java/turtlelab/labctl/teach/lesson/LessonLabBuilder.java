@@ -61,7 +61,13 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         if (lessonSetup.ruleOff().isPresent()) {
             var lab = host.existingLab().orElseThrow(() -> failed("'rule-off' needs nodes"));
             new RuleSwitch(lab).turnOff(lessonSetup.ruleOff().get());
-            new MoveLog(lab.folder().moves()).enable();
+        }
+        boolean isPaused = host.existingLab()
+                .filter(it -> it.faultDaemon().pace() == ClockSpeed.HAND)
+                .isPresent();
+        if (lessonSetup.ruleOff().isPresent()
+                || (isPaused && !runner.lesson().step(progress.step()).repeatsMoves())) {
+            new MoveLog(host.folder().moves()).enable();
         }
     }
 

@@ -68,9 +68,9 @@ public record LessonSession(
                         it.choices().stream().map(placeholders::expand).toList()));
     }
 
-    /** Whether the learner did something that only a retry undoes. */
+    /** Whether the learner did something that only an undo or a retry takes back. */
     public boolean isDeadEnd() {
-        return unmet.stream().anyMatch(it -> it.endsWith(StepHistory.DEAD_END));
+        return unmet.stream().anyMatch(it -> it.contains(StepHistory.DEAD_END));
     }
 
     /** The hints that were asked for. */

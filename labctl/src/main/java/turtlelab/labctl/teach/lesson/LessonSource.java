@@ -121,7 +121,8 @@ public final class LessonSource implements LabEventSource {
                 wasChecked,
                 session.isDeadEnd(),
                 session.result(),
-                !progress.hasBegun());
+                !progress.hasBegun(),
+                checker.describeLastMove());
         return new LabEvent.StepControls(
                 session.progress().began(),
                 progress.hasBegun() ? session.commands().stream().map(paths).toList() : List.of(),

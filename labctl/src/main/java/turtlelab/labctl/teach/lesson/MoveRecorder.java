@@ -7,7 +7,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.TimeController;
 
-/** A recorder of a challenge's moves that are commands; {@code labctl time} records its own. */
+/** A recorder of a paused lesson's moves that are commands; {@code labctl time} records its own. */
 record MoveRecorder(LiveLab lab) {
     private static final Set<String> NODE_COMMANDS =
             Set.of("kill", "start", "stop", "restart", "pause", "resume", "fault");
@@ -15,7 +15,7 @@ record MoveRecorder(LiveLab lab) {
     /** Notes a command that is about to run, if it can change the cluster. */
     void record(List<String> args, String defaultEndpoints) throws InterruptedException {
         var time = new TimeController(lab);
-        if (NODE_COMMANDS.contains(args.getFirst())) {
+        if (NODE_COMMANDS.contains(args.getFirst()) && !args.contains("list")) {
             time.recordMove(Move.Kind.COMMAND, args);
         } else if (args.getFirst().matches("ctl|etcdctl") && args.stream().anyMatch(it -> it.matches("get|put|del"))) {
             var words = new ArrayList<>(args);

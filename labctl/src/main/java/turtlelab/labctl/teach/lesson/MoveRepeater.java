@@ -72,7 +72,8 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
         return Optional.empty();
     }
 
-    private Optional<String> make(Move move, TimeController time) throws InterruptedException {
+    /** Makes one move, and returns why it is not possible, if so. */
+    Optional<String> make(Move move, TimeController time) throws InterruptedException {
         try {
             switch (move.kind()) {
                 case DELIVER, DROP -> {
@@ -86,7 +87,10 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
                 case REQUEST -> {
                     return request(move, time);
                 }
-                case END -> {}
+                case RESUME -> {
+                    return Optional.of("running time cannot be repeated");
+                }
+                case STEP, END -> {}
             }
             return Optional.empty();
         } catch (LabException e) {

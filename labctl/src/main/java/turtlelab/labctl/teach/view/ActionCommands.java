@@ -59,7 +59,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case LESSON_RUN -> line("lesson run", params.getFirst());
             case LESSON_ANSWER -> line("lesson answer --", params.getFirst());
             case LESSON_PREDICT -> line("lesson predict", params.getFirst());
-            case LESSON_CHECK, LESSON_HINT, LESSON_SOLVE -> lineNamedBy(action);
+            case LESSON_CHECK, LESSON_HINT, LESSON_SOLVE, LESSON_UNDO -> lineNamedBy(action);
             case LESSON_RESET, LESSON_NEXT, INCIDENT_HINT, INCIDENT_FINISH, TIME_NEXT, ADD -> lineNamedBy(action);
             case ACCEPT_OFFER -> line(params.getFirst());
             case INCIDENT_START -> line("incident start", params.getFirst());

@@ -29,7 +29,7 @@ public enum CheckKeyword {
     FAULTS(state(ClauseSyntax.AMOUNT, ClusterChecks::testFaults)),
     WHILE(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),
     NODE(state(ClauseSyntax.NODE, ClusterChecks::testNode)
-            .beside("is", "term", "logged", "metric", "role", "entry", "held")),
+            .beside("is", "term", "logged", "metric", "role", "entry", "held", "newer-than")),
     IS(state(ClauseSyntax.NODE_STATE, ClusterChecks::testIs).beside("node")),
     KEY(state(ClauseSyntax.TEXT, StoreChecks::testKey)),
     VALUE(state(ClauseSyntax.TEXT, StoreChecks::testValue).beside("key")),
@@ -66,11 +66,16 @@ public enum CheckKeyword {
     PRICE(ShopChecks.PRICE),
     TIME(state(ClauseSyntax.TIME, (it, value) -> it.raft().time(value))),
     ROLE(state(ClauseSyntax.ROLE, (it, value) -> it.raft().role(value)).beside("node")),
-    ENTRY(argument(ClauseSyntax.TEXT).beside("replicas", "committed")),
+    ENTRY(argument(ClauseSyntax.TEXT).beside("replicas", "committed", "in-transit")),
     REPLICAS(
             state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().replicas(value)).beside("entry")),
     COMMITTED(state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().committed(value))
             .beside("entry")),
+    IN_TRANSIT(state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().inTransit(value))
+            .beside("entry")),
+    NEWER_THAN(state(ClauseSyntax.OTHER_NODE, (it, value) -> it.raft().newerThan(value))
+            .beside("node")),
+    DEPOSED(state(ClauseSyntax.NODE, (it, value) -> it.raft().deposed(value))),
     HELD(state(ClauseSyntax.MESSAGE_KIND, (it, value) -> it.raft().held(value))),
     VIOLATED(state(
             ClauseSyntax.PROPERTY,

@@ -14,6 +14,7 @@ enum ClauseSyntax {
     LEADER("(not )?turtle[0-9]+|none|any|same|other", "a node, `not NODE`, `any`, `none`, `same` or `other`"),
     ENDPOINT("(not )?(turtle[0-9]+|leader|writer)", "a node, `leader` or `writer`, or `not` and one of these"),
     NODE("turtle[0-9]+", "a node, such as turtle1"),
+    OTHER_NODE("(not )?turtle[0-9]+", "a node, or `not` and a node"),
     NODE_STATE(
             "(not )?(running|stopped|paused|healthy|member|voter|learner|new|isolated|cut-in|slow)",
             "running, stopped, paused, healthy, member, voter, learner, new, isolated, cut-in or slow,"
@@ -37,8 +38,8 @@ enum ClauseSyntax {
             "(not )?(" + String.join("|", MessageKinds.ALL) + ")",
             "a kind of message, such as vote or append, or `not` and one"),
     PROPERTY(
-            "election-safety|state-machine-safety|linearizability",
-            "`election-safety`, `state-machine-safety` or `linearizability`"),
+            "election-safety|leader-completeness|state-machine-safety|linearizability",
+            "`election-safety`, `leader-completeness`, `state-machine-safety` or `linearizability`"),
     OUTCOME("ok|not ok", "`ok` or `not ok`"),
     BOOLEAN("true|false", "`true` or `false`"),
     EQUAL("equal", "`equal`"),

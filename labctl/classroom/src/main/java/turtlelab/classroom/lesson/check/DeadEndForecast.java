@@ -35,7 +35,7 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
     private Optional<String> findViolated(ObservedLab after) {
         var base = history.observations().getFirst().scene();
         return conditions.stream()
-                .filter(it -> it.when() == StepCondition.When.NEVER)
+                .filter(it -> it.when() == StepCondition.When.NEVER && !history.isWaived(it))
                 .filter(it -> it.clauses().hold(List.of(LessonObservation.of(0, after)), base, history.placeholders()))
                 .map(it -> history.placeholders().expand(it.otherwise()))
                 .findFirst();

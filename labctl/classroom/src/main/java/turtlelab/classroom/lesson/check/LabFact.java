@@ -55,6 +55,12 @@ public enum LabFact {
     TIME("time"),
     /** By node: its Raft role. */
     ROLE("role"),
+    /** By node: its term, from the same report as its role. */
+    TERM("term"),
+    /** By node: the term of its last log entry. */
+    LAST_TERM("last-term"),
+    /** By key: the number of held appends that end with an entry for it. */
+    IN_TRANSIT("in-transit"),
     /** By node. */
     LAST_INDEX("last-index"),
     /** By node. */

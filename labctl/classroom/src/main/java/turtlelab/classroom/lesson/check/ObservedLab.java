@@ -98,6 +98,16 @@ public record ObservedLab(
         return Optional.ofNullable(facts.get(fact.key(subjects)));
     }
 
+    /** A numeric fact; 0 if it is unknown. */
+    long number(LabFact fact, String subject) {
+        return fact(fact, subject).map(Long::parseLong).orElse(0L);
+    }
+
+    /** The term that belongs to the node's Raft facts. Older histories have only that of an earlier probe. */
+    long termOf(Node node) {
+        return fact(LabFact.TERM, node.name()).map(Long::parseLong).orElse(node.term());
+    }
+
     /** Returns a copy with these facts added. */
     public ObservedLab with(Map<String, String> more) {
         var all = new TreeMap<>(facts);

@@ -1,5 +1,6 @@
 package turtlelab.classroom.lesson.check;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,6 +38,35 @@ record RaftComparator(Clauses clauses, ObservedLab lab) {
         var from = clauses.get(CheckKeyword.NODE).map(" from "::concat).orElse("");
         return result(
                 ClauseSyntax.orNot(kind, kinds::contains), "held messages" + from + ": " + CheckResult.list(kinds));
+    }
+
+    CheckResult inTransit(String amount) {
+        long appends = lab.number(LabFact.IN_TRANSIT, key());
+        return result(Amount.parse(amount).matches(appends), "held appends with it: " + appends);
+    }
+
+    /** Compares the ends of two logs as a voter does. */
+    CheckResult newerThan(String value) {
+        var node = nodes().getFirst();
+        var other = value.replace("not ", "");
+        if (Stream.of(node, other)
+                .anyMatch(it -> lab.fact(LabFact.LAST_TERM, it).isEmpty())) {
+            return new CheckResult(false, "the log of %s or %s is unknown".formatted(node, other));
+        }
+        var order = Comparator.<String>comparingLong(it -> lab.number(LabFact.LAST_TERM, it))
+                .thenComparingLong(it -> lab.number(LabFact.LAST_INDEX, it));
+        return CheckResult.of(ClauseSyntax.orNot(value, it -> order.compare(node, it) > 0));
+    }
+
+    /** Whether the node has stopped, does not lead, or has a lower term than another node. Silence proves none. */
+    CheckResult deposed(String name) {
+        var node = lab.node(name);
+        var role = lab.fact(LabFact.ROLE, name);
+        if (node.isEmpty() || node.get().state() == ObservedLab.State.STOPPED) {
+            return CheckResult.of(node.isPresent());
+        }
+        boolean isStale = lab.nodes().stream().anyMatch(it -> lab.termOf(it) > lab.termOf(node.get()));
+        return CheckResult.of(role.isPresent() && (isStale || !role.get().equals("leader")));
     }
 
     private CheckResult count(String phrase, Predicate<String> which, String amount) {

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import turtlelab.common.labclock.RaftStatusReport;
 
 /** A checker of Raft's safety properties on the observations of one step. */
 public record SafetyChecker(List<LessonObservation> history) {
-    /** An entry that a node has committed. */
-    private record Committed(String node, long index, String term, String key) {
+    /** An entry that a node knew to be committed when it was in {@code nodeTerm}. */
+    private record Committed(String node, long index, String term, String key, long nodeTerm) {
         String describe() {
             return "%s (term %s)".formatted(key.isEmpty() ? "a no-op" : CheckResult.quote(key), term);
         }
@@ -19,6 +20,8 @@ public record SafetyChecker(List<LessonObservation> history) {
     public Optional<String> findViolation(String property) {
         return switch (property) {
             case "election-safety" -> findTwoLeaders();
+            // Entries diverge only after such a leader, who may have come and gone between two observations.
+            case "leader-completeness" -> findIncompleteLeader().or(this::findDivergence);
             case "state-machine-safety" -> findDivergence();
             default -> findStaleRead();
         };
@@ -29,16 +32,48 @@ public record SafetyChecker(List<LessonObservation> history) {
         for (var observation : history) {
             var lab = observation.scene();
             for (var node : lab.nodes()) {
-                if (node.term() > 0 && lab.fact(LabFact.ROLE, node.name()).equals(Optional.of("leader"))) {
-                    var first = leaders.computeIfAbsent(node.term(), _ -> node.name());
+                long term = lab.termOf(node);
+                if (term > 0 && leads(lab, node)) {
+                    var first = leaders.computeIfAbsent(term, _ -> node.name());
                     if (!first.equals(node.name())) {
                         return Optional.of(
-                                "%s and %s were both elected in term %d.".formatted(first, node.name(), node.term()));
+                                "%s and %s were both elected in term %d.".formatted(first, node.name(), term));
                     }
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean leads(ObservedLab lab, ObservedLab.Node node) {
+        return lab.fact(LabFact.ROLE, node.name()).equals(Optional.of("leader"));
+    }
+
+    /** A leader must have what was committed in earlier terms. One that has been replaced may lack later entries. */
+    private Optional<String> findIncompleteLeader() {
+        var byIndex = new TreeMap<Long, Committed>();
+        for (var observation : history) {
+            var lab = observation.scene();
+            committedIn(lab).forEach(it -> byIndex.putIfAbsent(it.index(), it));
+            for (var node : lab.nodes()) {
+                long term = lab.termOf(node);
+                var missing = byIndex.values().stream()
+                        .filter(it -> leads(lab, node) && it.nodeTerm() < term && lacks(lab, node.name(), it))
+                        .findFirst();
+                if (missing.isPresent()) {
+                    return missing.map(it -> "At index %d, %s committed %s, but %s leads term %d without it."
+                            .formatted(it.index(), it.node(), it.describe(), node.name(), term));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean lacks(ObservedLab lab, String node, Committed entry) {
+        var own = lab.fact(LabFact.ENTRY, node, String.valueOf(entry.index()));
+        return own.isPresent()
+                ? !own.get().startsWith(entry.term() + " ")
+                : lab.number(LabFact.LAST_INDEX, node) < entry.index();
     }
 
     private Optional<String> findDivergence() {
@@ -89,7 +124,7 @@ public record SafetyChecker(List<LessonObservation> history) {
                         .orElse("")
                         .split(" ", 2);
                 if (parts.length == 2) {
-                    entries.add(new Committed(node.name(), index, parts[0], parts[1]));
+                    entries.add(new Committed(node.name(), index, parts[0], parts[1], lab.termOf(node)));
                 }
             }
         }

@@ -8,8 +8,14 @@ import java.util.Optional;
  *
  * @param otherwise the message shown while it is unmet
  * @param engine the only engine on which it applies
+ * @param unless voids a {@code never} condition if it is true at any moment of the step
  */
-public record StepCondition(When when, Clauses clauses, String otherwise, Optional<String> engine) {
+public record StepCondition(
+        When when, Clauses clauses, String otherwise, Optional<String> engine, Optional<Clauses> unless) {
+    public StepCondition(When when, Clauses clauses, String otherwise, Optional<String> engine) {
+        this(when, clauses, otherwise, engine, Optional.empty());
+    }
+
     /** At which moment of the step the clauses are true. */
     public enum When {
         /** At the last one. */

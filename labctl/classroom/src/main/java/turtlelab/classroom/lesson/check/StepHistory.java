@@ -42,11 +42,19 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
                 reached = found;
             }
             boolean isForbidden = when == StepCondition.When.NEVER || when == StepCondition.When.NOT_NOW;
-            if ((found < observations.size()) == isForbidden) {
+            if ((found < observations.size()) == isForbidden && !isWaived(condition)) {
                 unmet.add(condition);
             }
         }
         return unmet;
+    }
+
+    /** Whether the condition's {@code unless} has been true. */
+    boolean isWaived(StepCondition condition) {
+        return condition
+                .unless()
+                .filter(it -> first(it, 0) < observations.size())
+                .isPresent();
     }
 
     /** What was observed in place of these clauses; may be empty. */

@@ -14,7 +14,8 @@ import turtlelab.classroom.lesson.check.StepCondition;
 final class ConditionParser {
     private static final List<String> KEYWORDS =
             Stream.of(CheckKeyword.values()).map(CheckKeyword::toString).toList();
-    private static final List<String> KEYS = List.of("now", "not-now", "once", "later", "never", "else", "engine");
+    private static final List<String> KEYS =
+            List.of("now", "not-now", "once", "later", "never", "unless", "else", "engine");
 
     private ConditionParser() {}
 
@@ -29,11 +30,15 @@ final class ConditionParser {
         var when = whens.getFirst();
         var body = yaml.get(when.toString());
         var clauses = when.isAboutNow() ? state(body) : past(body);
+        if (when != StepCondition.When.NEVER && yaml.get("unless").isPresent()) {
+            throw yaml.get("unless").error("'unless' belongs to a 'never' condition: remove it");
+        }
         return new StepCondition(
                 when,
                 clauses,
                 yaml.get("else").text(),
-                yaml.get("engine").map(it -> it.oneOf("engine", List.of("turtled", "etcd"))));
+                yaml.get("engine").map(it -> it.oneOf("engine", List.of("turtled", "etcd"))),
+                yaml.get("unless").map(ConditionParser::past));
     }
 
     /** Parses clauses about the current state. */

@@ -1,7 +1,8 @@
 // @ts-check
-// The sequence diagram: a lifeline for each node, and an arrow for each message. Held ones last.
+// The sequence diagram: a lifeline for the client and each node, and an arrow for each message. Held ones last.
 
-/** @import { Message } from "../model/events.js" */
+/** @import { findReasons, isWaiting } from "../model/exchanges.js";
+import { Call, Message } from "../model/events.js" */
 /** @import { State } from "../model/state.js" */
 /** @import { Scene } from "../scene.js" */
 
@@ -10,6 +11,7 @@ import { entryName } from "./logs.js";
 import { displayName, tellFields } from "./messages.js";
 import { changes, classes, shorten, tint } from "./primitives.js";
 
+const CLIENT = "client";
 const MAX_HELD = 30;
 const MAX_NAMED = 2;
 
@@ -29,17 +31,23 @@ export class Sequence {
 
   /** @param {Scene} scene */
   draw({ state, isStage }) {
-    const { lab, sent, held, logs } = state;
-    if (!this.#changed(lab, sent, held, logs, isStage) || !isStage) return;
-    const names = lab?.nodes ?? [];
-    byId("sequence").style.setProperty("--lanes", String(Math.max(1, names.length)));
+    const { lab, sent, held, logs, rejections } = state;
+    if (!this.#changed(lab, sent, held, logs, rejections, isStage) || !isStage) return;
+    const names = [CLIENT, ...(lab?.nodes ?? [])];
+    byId("sequence").style.setProperty("--lanes", String(names.length));
     const short = (/** @type {string} */ it) => (names.length > 4 ? it.replace("turtle", "t") : it);
     byId("lanes").replaceChildren(...names.map((name) => element("strong", {}, short(name))));
     const before = this.#rows;
-    this.#rows = new Map([...sent, ...held.slice(0, MAX_HELD)].map((message) => {
-      const text = label(message, state);
-      const key = [message.number, message.fate, text, ...names].join();
-      return [key, before.get(key) ?? this.#row(message, text, names)];
+    const reasons = findReasons(state);
+    this.#rows = new Map([...sent, ...held.slice(0, MAX_HELD)].map((it) => {
+      if (it.type === "call") {
+        const text = it.response ?? (isWaiting(it, state) ? `${it.request} (waiting)` : it.request);
+        const key = [it.name, it.number, text, ...names].join();
+        return [key, before.get(key) ?? createCallRow(it, text, names)];
+      }
+      const [text, reason] = [label(it, state), reasons.get(it.number)];
+      const key = [it.number, it.fate, text, reason, ...names].join();
+      return [key, before.get(key) ?? this.#createMessageRow(it, text, names, reason)];
     }));
     if ([...before.keys()].join() !== [...this.#rows.keys()].join()) this.#replaceRows();
   }
@@ -52,33 +60,29 @@ export class Sequence {
     this.#scroll();
   }
 
-  /** To the end, unless the oldest held message would leave the top. */
+  /** To the end, unless the last delivery, with its reason, would leave the top. */
   #scroll() {
     const oldest = this.#list.querySelector(".held");
     const end = this.#list.scrollHeight;
-    this.#list.scrollTop = oldest instanceof HTMLElement ? oldest.offsetTop : end;
+    const top = oldest?.previousElementSibling ?? oldest;
+    this.#list.scrollTop = top instanceof HTMLElement ? top.offsetTop : end;
   }
 
   /**
    * @param {Message} message
    * @param {string} text
    * @param {string[]} names
+   * @param {string | undefined} reason why the receiver has refused or ignored it
    */
-  #row(message, text, names) {
+  #createMessageRow(message, text, names, reason) {
     const { number, kind, fate, fields = {} } = message;
-    const [from, to] = [message.from, message.to].map((it) =>
-      (names.indexOf(it) + 0.5) / names.length);
     const made = element("li", {
-      class: classes(fate === "lost" ? "dropped" : fate, to < from && "leftward",
-        kind.endsWith("refused") && "refused"),
+      class: classes(fate === "lost" ? "dropped" : fate, kind.endsWith("refused") && "refused"),
       "data-number": number,
       title: tellFields(message),
-    },
-    element("span", { class: "spoken" }, `${STATES[fate]}: ${tellFields(message)}`),
-    element("bdi", { class: "name", "aria-hidden": "true" }, fate === "lost" ? `${text} ✕` : text),
-    element("i", { class: "arrow" }));
-    made.style.setProperty("--start", String(Math.min(from, to)));
-    made.style.setProperty("--end", String(Math.max(from, to)));
+    }, element("span", { class: "spoken" }, `${STATES[fate]}: ${tellFields(message)}`));
+    appendArrow(made, fate === "lost" ? `${text} ✕` : text, [message.from, message.to], names);
+    if (reason) made.append(element("p", { class: "reason" }, reason));
     if (fate === "held") {
       const all = Object.entries(fields).map(([name, value]) => `${name}=${value}`).join(" ");
       made.append(element("div", { class: "details" },
@@ -86,6 +90,33 @@ export class Sequence {
     }
     return tint(made, message.term);
   }
+}
+
+/**
+ * @param {Call} call
+ * @param {string} text
+ * @param {string[]} names
+ */
+function createCallRow({ name, response, failed }, text, names) {
+  const ends = response === undefined ? [CLIENT, name] : [name, CLIENT];
+  const made = element("li", { class: classes("call", failed && "refused") },
+    element("span", { class: "spoken" }, `From ${ends.join(" to ")}: ${text}`));
+  appendArrow(made, text, ends, names);
+  return made;
+}
+
+/**
+ * @param {HTMLElement} row
+ * @param {string} text
+ * @param {string[]} ends the sender and the receiver
+ * @param {string[]} names of the lanes
+ */
+function appendArrow(row, text, ends, names) {
+  const [from, to] = ends.map((it) => (names.indexOf(it) + 0.5) / names.length);
+  row.classList.toggle("leftward", to < from);
+  row.style.setProperty("--start", String(Math.min(from, to)));
+  row.style.setProperty("--end", String(Math.max(from, to)));
+  row.append(element("bdi", { class: "name", "aria-hidden": "true" }, text), element("i", { class: "arrow" }));
 }
 
 const STATES = { held: "Held", passed: "Delivered", lost: "Dropped" };

@@ -16,6 +16,10 @@
  * @typedef {{type: "message", number: number, from: string, to: string, kind: string,
  *   term: number, index: number, entries: number, sent: number, arrives?: number,
  *   fate: "passed" | "held" | "lost", fields?: Record<string, number>}} Message
+ * @typedef {{type: "rejection", from: string, to: string, kind: string, term: number,
+ *   prevLogIndex: number, reason: string}} Rejection
+ * @typedef {{type: "call", name: string, number: number, request: string, response?: string,
+ *   failed: boolean}} Call
  * @typedef {{type: "progress", name: string,
  *   peers: {name: string, nextIndex: number, matchIndex: number}[]}} Progress
  * @typedef {{type: "metrics", name: string, fsyncMillis?: number, leaderChanges: number,
@@ -42,7 +46,7 @@
  * @typedef {{began: number, commands: string[], question?: string, choices: string[],
  *   usesIncident: boolean, guide?: StepGuide}} StepControls
  * @typedef {{tools: string[], warnings: Record<string, string>, wasChecked: boolean,
- *   deadEnd: boolean, result?: string, settingUp?: boolean}} StepGuide
+ *   deadEnd: boolean, result?: string, settingUp?: boolean, undo?: string}} StepGuide
  * @typedef {{name: string, title: string, track: string, minutes: number}} CourseItem
  * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
  *   finished: string[]}} Course
@@ -53,7 +57,7 @@
  *
  * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
  *   | Unlisted | Clock | Caption | Moment | Lesson | Progress | Metrics | Cluster | Course
- *   | Pager) & {at: number}} Seen
+ *   | Pager | Rejection | Call) & {at: number}} Seen
  */
 
 export {};

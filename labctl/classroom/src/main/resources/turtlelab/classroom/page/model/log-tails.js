@@ -40,7 +40,8 @@ export function strips(state, isStage = false) {
     if (end(log) < first - 1) return { name, stale, cells: [], instead: `behind, at ${end(log)}` };
     const lostAt = (/** @type {number} */ index) =>
       state.overwritten.get(name)?.find((it) => it.index === index);
-    const cells = indexes.map((index) => ({ ...cell(log, index, logs), lost: lostAt(index) }));
+    const isUnsafe = state.lab?.warning !== undefined;
+    const cells = indexes.map((index) => ({ ...cell(log, index, logs, isUnsafe), lost: lostAt(index) }));
     return { name, stale, cells };
   });
   const voters = new Set(state.members.filter((each) => !each.learner).map(({ name }) => name));
@@ -89,14 +90,16 @@ function entryAt(log, index) {
  * @param {Log} log
  * @param {number} index
  * @param {Log[]} all
+ * @param {boolean} isUnsafe whether a safety rule is off
  * @returns {Cell}
  */
-function cell(log, index, all) {
+function cell(log, index, all, isUnsafe) {
   if (index > end(log)) return { index, stage: log.last === undefined ? "untold" : "missing" };
   const entry = entryAt(log, index);
   const settled = all.filter(({ commit }) => commit >= index).map((it) => entryAt(it, index));
   const conflicts = entry && settled.some((other) => other && other.term !== entry.term);
-  if (index > log.commit) return { index, entry, stage: conflicts ? "doomed" : "written" };
+  // When a challenge has broken a rule, the entry that has replaced a committed one is not the loser.
+  if (index > log.commit) return { index, entry, stage: conflicts && !isUnsafe ? "doomed" : "written" };
   const stage = index <= log.applied ? "applied" : "committed";
   return { index, entry, stage, diverged: conflicts };
 }

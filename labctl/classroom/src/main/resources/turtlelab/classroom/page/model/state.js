@@ -2,6 +2,8 @@
 // What is known at one moment: the events up to it, folded. A state is never changed, and its
 // parts stay the same objects while nothing happens to them.
 
+import { isSameCall, isWaiting } from "./exchanges.js";
+
 /** @import * as Events from "./events.js" */
 
 const ENTRIES_KEPT = 64;
@@ -24,7 +26,9 @@ const ANNOUNCED = new Set(["commit", "election", "node", "fault", "members"]);
  * @property {Events.Member[]} members
  * @property {Events.Fault[]} faults
  * @property {Events.Message[]} held the oldest first
- * @property {Events.Message[]} sent those delivered or dropped in slow motion, in that order
+ * @property {(Events.Message | Events.Call)[]} sent the messages delivered or dropped in slow motion, and the
+ *   clients' requests and responses, in that order
+ * @property {(Events.Rejection & {at: number})[]} rejections the oldest first
  * @property {Map<string, Events.Entry[]>} overwritten what each log has lost to a conflict
  * @property {string} alert the latest overwrite in this step
  * @property {Events.Moment[]} news the latest first
@@ -53,6 +57,7 @@ export const NOTHING = {
   faults: [],
   held: [],
   sent: [],
+  rejections: [],
   overwritten: new Map(),
   alert: "",
   news: [],
@@ -69,7 +74,9 @@ export const NOTHING = {
 export function fold(state, event) {
   switch (event.type) {
     case "lab": return { ...(event.nodes.length > 0 ? state : withoutLab(state)), lab: event };
-    case "node": return { ...state, health: new Map(state.health).set(event.name, event) };
+    case "node": return withHealth(state, event);
+    case "call": return withCall(state, event);
+    case "rejection": return { ...state, rejections: [...state.rejections, event].slice(-SENT_KEPT) };
     case "role": return { ...state, roles: new Map(state.roles).set(event.name, event) };
     case "patience": return { ...state, patience: new Map(state.patience).set(event.name, event) };
     case "log":
@@ -146,7 +153,7 @@ function withClock(state, clock, at) {
   // What happened at normal speed is no part of the next slow motion.
   const isFresh = state.clock.rate === 1 || clock.rate === 1;
   const held = clock.rate === 0 ? state.held : [];
-  return { ...state, clock, patience, held, ...(isFresh && { sent: [], news: [] }) };
+  return { ...state, clock, patience, held, ...(isFresh && { sent: [], rejections: [], news: [] }) };
 }
 
 /**
@@ -180,7 +187,7 @@ function withLost({ logs, overwritten }, { name, entries = [] }) {
  */
 function withMessage(state, message) {
   const { rate } = state.clock;
-  const isOther = (/** @type {Events.Message} */ it) => it.number !== message.number;
+  const isOther = (/** @type {{number: number}} */ it) => it.number !== message.number;
   if (message.fate === "held") {
     const held = [...state.held.filter(isOther), message].slice(-HELD_KEPT);
     return { ...state, held, sent: state.sent.filter(isOther) };
@@ -189,4 +196,36 @@ function withMessage(state, message) {
   if (isRoutine && state.held.every(isOther)) return state;
   const sent = [...state.sent.filter(isOther), message].slice(-SENT_KEPT);
   return { ...state, held: state.held.filter(isOther), sent };
+}
+
+/**
+ * A fast call is first seen with its response, but its request is drawn too.
+ * @param {State} state
+ * @param {Events.Call} call
+ * @returns {State}
+ */
+function withCall(state, call) {
+  const sent = [...state.sent];
+  if (!sent.some((it) => isSameCall(it, call))) sent.push({ ...call, response: undefined, failed: false });
+  if (call.response === undefined) return { ...state, sent: sent.slice(-SENT_KEPT) };
+  const text = `The client's ${call.request} at ${call.name} ${call.failed ? "fails:" : "returns"} ${call.response}`;
+  /** @type {Events.Moment} */
+  const moment = { type: "moment", topic: "client", text };
+  return { ...state, sent: [...sent, call].slice(-SENT_KEPT), news: [moment, ...state.news].slice(0, 2) };
+}
+
+/**
+ * A node that stops cannot report that its clients have lost their connections.
+ * @param {State} state
+ * @param {Events.Health} event
+ */
+function withHealth(state, event) {
+  let next = { ...state, health: new Map(state.health).set(event.name, event) };
+  if (event.condition !== "stopped") return next;
+  for (const it of state.sent) {
+    if (it.type === "call" && it.name === event.name && isWaiting(it, state)) {
+      next = withCall(next, { ...it, response: "connection lost", failed: true });
+    }
+  }
+  return next;
 }

@@ -84,8 +84,9 @@ export class ActionPanel {
    * @param {string} [despite] the guard's refusal message, to force the action
    */
   async perform(action, despite) {
+    const meanwhile = action.verb === "lesson_undo" ? "Repeating your earlier moves on a new lab…" : "Running…";
     /** @type {Outcome | undefined} */
-    const outcome = await this.#ask("/do", { ...action, despite }, "Running…");
+    const outcome = await this.#ask("/do", { ...action, despite }, meanwhile);
     if (!outcome) return;
     const { ending, said, command } = outcome;
     if (ending === "refused") {

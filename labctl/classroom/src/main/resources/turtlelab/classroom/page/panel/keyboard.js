@@ -27,6 +27,6 @@ function turtle(number) {
 function shortcut(key) {
   const name = key === " " ? "Space" : key;
   return [...document.querySelectorAll("[aria-keyshortcuts]")].find(
-    (it) => it.getAttribute("aria-keyshortcuts") === name && !it.closest("[hidden], .unneeded"),
+    (it) => it.getAttribute("aria-keyshortcuts") === name && !it.closest("[hidden], [inert], .unneeded, .absent"),
   );
 }

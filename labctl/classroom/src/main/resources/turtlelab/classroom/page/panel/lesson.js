@@ -36,6 +36,7 @@ export class LessonPanel {
     for (const verb of ["check", "hint", "next"]) {
       byId(`lesson-${verb}`).onclick = () => this.#panel.perform(createAction(`lesson_${verb}`));
     }
+    byId("lesson-undo").onclick = () => this.#undo();
     byId("lesson-retry").onclick = () => this.#panel.propose(createAction("lesson_retry", this.#step));
     for (const verb of ["solve", "reset"]) {
       byId(`lesson-${verb}`).onclick = () => this.#panel.propose(createAction(`lesson_${verb}`));
@@ -67,6 +68,15 @@ export class LessonPanel {
     if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson);
     if (this.#hintsChanged(lesson.why, ...(lesson.hints ?? []))) drawHints(lesson);
     drawVerdict(lesson);
+  }
+
+  /** A move of the participant's would spoil the repetition, so the controls rest meanwhile. */
+  async #undo() {
+    const controls = document.querySelectorAll("main, footer, #hands, #reading, #verdict");
+    if (byId("verdict").inert) return;
+    for (const it of controls) it.toggleAttribute("inert", true);
+    await this.#panel.perform(createAction("lesson_undo"));
+    for (const it of controls) it.toggleAttribute("inert", false);
   }
 
   /** @param {Lesson} lesson */
@@ -147,7 +157,7 @@ function drawHints(lesson) {
 function drawVerdict(lesson) {
   const { unmet, step, steps } = lesson;
   const done = step === steps ? "✓ The lesson is done." : "✓ This step is done.";
-  const { wasChecked = true, deadEnd = false, settingUp = false } = lesson.controls?.guide ?? {};
+  const { wasChecked = true, deadEnd = false, settingUp = false, undo } = lesson.controls?.guide ?? {};
   // Before the first check, what is missing could give the solution away.
   let missing = wasChecked || deadEnd
     ? [deadEnd ? "✕ " : "Not yet: ", ...inline(lesson, unmet)]
@@ -158,7 +168,10 @@ function drawVerdict(lesson) {
   for (const verb of ["check", "hint", "solve"]) byId(`lesson-${verb}`).classList.toggle("absent", !isOpen);
   byId("lesson-next").classList.toggle("absent", settingUp);
   byId("lesson-check").classList.toggle("main", isOpen && !deadEnd);
-  byId("lesson-retry").classList.toggle("main", deadEnd);
+  byId("lesson-retry").classList.toggle("main", deadEnd && !undo);
+  byId("lesson-undo").classList.toggle("main", deadEnd);
+  byId("lesson-undo").classList.toggle("absent", !undo || settingUp);
+  byId("lesson-undo").title = `Take back: ${undo}`;
   byId("unmet").classList.toggle("dead-end", deadEnd);
   if (byId("unmet").textContent !== verdict.textContent) byId("unmet").replaceChildren(verdict);
   byId("unmet").classList.toggle("met", !unmet);

@@ -87,4 +87,39 @@ class SafetyCheckerTest {
         assertThat(new DeadEndForecast(history, conditions).findAll())
                 .containsOnlyKeys("time_full", "time_tenth", "time_hundredth", "kill turtle2");
     }
+
+    @Test
+    void aLaterLeaderWithoutACommittedEntryIsAViolationBeforeItCommitsAnything() {
+        assertThat(violation("leader-completeness", lab("leader 2 9 2", "follower 3 9 2", "leader 3 8 3")))
+                .contains("At index 9, turtle1 committed k (term 2), but turtle3 leads term 3 without it.");
+        assertThat(violation("leader-completeness", lab("leader 2 8 2", "leader 3 8 3")))
+                .as("not committed")
+                .isEmpty();
+        assertThat(violation("leader-completeness", lab("leader 4 9 2", "leader 3 8 3")))
+                .as("committed later")
+                .isEmpty();
+        assertThat(violation("leader-completeness", lab("leader 2 9 2", "leader 3 8 2")))
+                .as("it has it")
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leader 2 8 2, follower 2 8 2, false",
+        "follower 2 8 2, follower 2 8 2, true",
+        "leader 2 8 2, candidate 3 8 2, true",
+        "leader 2 8 2, leader 3 8 3, false"
+    })
+    void aDeposedLeaderIsADeadEndUnlessTheExceptionHolds(String first, String second, boolean isDeadEnd) {
+        var lab = lab(first, second);
+        var history = new StepHistory(List.of(LessonObservation.of(0, lab)), new LessonPlaceholders(lab, Map.of()));
+        var unless = new Clauses(Map.of(CheckKeyword.NODE, "turtle2", CheckKeyword.ROLE, "leader"));
+        var never = new StepCondition(
+                StepCondition.When.NEVER,
+                new Clauses(Map.of(CheckKeyword.DEPOSED, "turtle1")),
+                "No.",
+                Optional.empty(),
+                Optional.of(unless));
+        assertThat(history.findUnmet(List.of(never))).hasSize(isDeadEnd ? 1 : 0);
+    }
 }

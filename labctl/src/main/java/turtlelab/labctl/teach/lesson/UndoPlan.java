@@ -1,0 +1,45 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.util.List;
+import java.util.Optional;
+import turtlelab.common.text.Printable;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.slowmotion.Move;
+import turtlelab.labctl.slowmotion.MoveLog;
+
+/**
+ * The moves of a lab, divided before the participant's last command.
+ *
+ * @param kept the moves to repeat on a new lab
+ * @param undone never empty
+ */
+record UndoPlan(List<Move> kept, List<Move> undone) {
+    /** Returns the plan for this lab; empty if it has no move to take back. */
+    static Optional<UndoPlan> find(LabFolder folder) {
+        var log = new MoveLog(folder.moves());
+        return log.isFull() ? Optional.empty() : of(log.read());
+    }
+
+    /** Running time cannot be repeated, so it is taken back with everything after it. */
+    static Optional<UndoPlan> of(List<Move> moves) {
+        int last = -1;
+        for (int i = 0; i < moves.size(); i++) {
+            var kind = moves.get(i).kind();
+            if (kind != Move.Kind.STEP && kind != Move.Kind.END && !moves.get(i).continues()) {
+                last = i;
+            }
+            if (kind == Move.Kind.RESUME) {
+                break;
+            }
+        }
+        return last < 0
+                ? Optional.empty()
+                : Optional.of(new UndoPlan(moves.subList(0, last), moves.subList(last, moves.size())));
+    }
+
+    /** A phrase for what is taken back. */
+    String describe() {
+        long more = undone.stream().skip(1).takeWhile(Move::continues).count();
+        return Printable.line(undone.getFirst().describe()) + (more == 0 ? "" : ", and " + more + " more");
+    }
+}
