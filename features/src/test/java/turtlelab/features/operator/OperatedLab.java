@@ -185,7 +185,7 @@ final class OperatedLab implements AutoCloseable {
         });
     }
 
-    void note(String text) {
+    synchronized void note(String text) {
         transcript.append(text).append('\n');
     }
 
