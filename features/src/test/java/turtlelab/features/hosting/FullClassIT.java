@@ -1,6 +1,7 @@
 package turtlelab.features.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -64,11 +65,10 @@ class FullClassIT {
                 });
             }
             long began = Clock.SYSTEM.nanos();
-            for (var lesson : threads.invokeAll(lessons)) {
-                lesson.get();
-            }
+            var played = threads.invokeAll(lessons);
             System.out.printf("%d seats at once: %s%n", SEATS, Clock.SYSTEM.since(began));
-            measure(host, all);
+            // The figures are also of interest if a seat has failed.
+            assertAll(() -> measure(host, all), () -> assertAll(played.stream().map(it -> it::get)));
             began = Clock.SYSTEM.nanos();
             host.close();
             System.out.printf("closing the room: %s%n", Clock.SYSTEM.since(began));
@@ -109,10 +109,11 @@ class FullClassIT {
         var meter = new CpuMeter(processes);
         Clock.SYSTEM.pause(IDLE_TIME);
         double cores = meter.cores();
+        var outputs = new ArrayList<String>();
         var latencies = new ArrayList<Long>();
         for (var participant : all) {
             long began = Clock.SYSTEM.nanos();
-            assertThat(participant.type("etcdctl put a b")).contains("OK");
+            outputs.add(participant.type("etcdctl put a b"));
             latencies.add(Clock.SYSTEM.since(began).toMillis());
         }
         var megabytes = new ArrayList<Long>();
@@ -127,6 +128,7 @@ class FullClassIT {
         System.out.printf(
                 "PSS per seat: %d MB; of each process: %s%nidle: %.2f cores%nms for a put: %s%n",
                 total / SEATS, megabytes, cores, latencies);
+        assertThat(outputs).allMatch(it -> it.contains("OK"));
         assertThat(total).as("MB that doctor estimates").isLessThan(600 + 390L * SEATS);
     }
 }

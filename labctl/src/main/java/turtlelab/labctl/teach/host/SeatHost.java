@@ -73,6 +73,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
     public void begin(UnaryOperator<String> links) {
         seatLinks.complete(links);
         start("seat-sweeper", this::sweep);
+        Thread.ofPlatform().daemon().name("grpc-warm-up").start(GrpcWarmUp::run);
     }
 
     public int count() {

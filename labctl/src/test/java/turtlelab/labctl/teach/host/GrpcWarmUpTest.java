@@ -1,0 +1,13 @@
+package turtlelab.labctl.teach.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class GrpcWarmUpTest {
+
+    @Test
+    void thePutMakesAWholeRoundTrip() {
+        assertThat(GrpcWarmUp.run()).isTrue();
+    }
+}
