@@ -41,6 +41,9 @@ import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labclock.RaftStatusReport;
+import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
@@ -154,6 +157,24 @@ class SlowMotionIT {
         changes.signal();
         awaitEvent("the clock stands", LabEvent.Clock.class, it -> it.rate() == 0);
         assertThat(seen(LabEvent.Clock.class)).extracting(LabEvent.Clock::rate).containsExactly(1.0, 0.0);
+    }
+
+    @Test
+    void aWriteEndsTheLongPollOfANode() throws Exception {
+        var leader = leader();
+        var request = new LongPoll(Duration.ofSeconds(99), RaftStatusReport.request(0, 0)).line();
+        try (var node = new LabSocket(lab.driver().location(leader).data().onHost()).connect()) {
+            node.send(request);
+            var report = node.receive(RaftStatusReport.class, TIMEOUT);
+            var write = put(leader, "pushed");
+            for (int i = 0; i < MAX_STEPS && !report.log().toString().contains("pushed"); i++) {
+                node.send(request);
+                report = node.receive(RaftStatusReport.class, TIMEOUT);
+            }
+
+            assertThat(report.log().entries()).anyMatch(it -> it.key().contains("pushed"));
+            assertThat(write).succeedsWithin(TIMEOUT);
+        }
     }
 
     @Test

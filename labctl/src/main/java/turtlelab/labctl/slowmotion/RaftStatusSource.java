@@ -29,6 +29,7 @@ record RaftStatusSource(Supplier<LiveLab> lab, ChangeSignal changes, RaftEventSo
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         var names = new ConcurrentHashMap<String, String>();
         var threads = new HashMap<NodeSpec, Thread>();
+        var factory = Thread.ofPlatform().daemon().name("raft-inspector");
         var waiter = new ChangeWaiter(changes, lab.get().time());
         try {
             while (true) {
@@ -38,12 +39,7 @@ record RaftStatusSource(Supplier<LiveLab> lab, ChangeSignal changes, RaftEventSo
                     if (!threads.containsKey(node) && InspectorConnection.isAvailable(now, node)) {
                         var emitter = new RaftEventEmitter(node.name(), names, listener);
                         Runnable work = () -> followNode(now, node, emitter);
-                        threads.put(
-                                node,
-                                Thread.ofPlatform()
-                                        .daemon()
-                                        .name("raft-inspector")
-                                        .start(work));
+                        threads.put(node, factory.start(work));
                     }
                 }
                 waiter.await(

@@ -112,7 +112,7 @@ public final class Node implements AutoCloseable {
 
     private static RaftInspector createInspector(
             RaftConsensus engine, Replica replica, ClientPort port, TimeSource time) {
-        var calls = new ClientCallLog(time, () -> {});
+        var calls = new ClientCallLog(time, engine.activity()::signal);
         port.observeWith(calls);
         return new RaftInspector(engine, replica, port::failures, calls);
     }

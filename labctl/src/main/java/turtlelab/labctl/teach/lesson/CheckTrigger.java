@@ -58,7 +58,7 @@ final class CheckTrigger {
         var nodes = lab.spec().nodes();
         var texts = lesson.values(CheckKeyword.LOGGED);
         boolean needsLogs = lesson.gradesRequests() || !texts.isEmpty();
-        if (needsPolling(lesson.step(step)) || (needsLogs && !nodes.stream().allMatch(lab::hasLocalFiles))) {
+        if (needsPolling(lesson.step(step)) || (needsLogs && !NodeLogReader.hasLogFiles(lab))) {
             waiter.await(INTERVAL, INTERVAL);
         } else if (needsLogs) {
             var logs = nodes.stream()
@@ -86,18 +86,22 @@ final class CheckTrigger {
         return hasNews;
     }
 
-    /** In doubt there are news, which only costs a check. */
-    private static boolean hasNews(Path log, long start, long end, List<String> texts) {
+    /** In doubt there is news, which only costs a check. */
+    private boolean hasNews(Path log, long start, long end, List<String> texts) {
         if (end < start || end - start > MAX_NEW_BYTES) {
             return true;
         }
         try (var in = Files.newInputStream(log)) {
             in.skipNBytes(start);
-            var text = new String(in.readNBytes((int) (end - start)), UTF_8);
-            var lines = new NodeLogReader.NewLines(Map.of("", text.lines().toList()));
-            return !text.endsWith("\n")
-                    || !lines.requests().isEmpty()
-                    || !lines.facts(texts).isEmpty();
+            var bytes = in.readNBytes((int) (end - start));
+            int length = bytes.length;
+            while (length > 0 && bytes[length - 1] != '\n') { // an incomplete line is read again
+                length--;
+            }
+            offsets.put(log, start + length);
+            var lines = new NodeLogReader.NewLines(
+                    Map.of("", new String(bytes, 0, length, UTF_8).lines().toList()));
+            return !lines.requests().isEmpty() || !lines.facts(texts).isEmpty();
         } catch (IOException _) {
             return true;
         }

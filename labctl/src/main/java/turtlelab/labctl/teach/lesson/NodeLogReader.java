@@ -1,5 +1,7 @@
 package turtlelab.labctl.teach.lesson;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,8 @@ import turtlelab.labctl.lab.LogCursor;
  */
 record NodeLogReader(Path cursors) {
     private static final int MAX_LINES = 3000;
+    private static final int FIRST_READ_BYTES = 1 << 20;
+    private static final int MAX_READ_BYTES = 16 << 20;
     private static final int MAX_REQUESTS = 100;
 
     private static final Set<String> MONITORING =
@@ -68,6 +72,31 @@ record NodeLogReader(Path cursors) {
                 stats.path("request content").asText());
     }
 
+    /** Whether the logs are files on this host, and not kept by a container's runtime or a machine's journal. */
+    static boolean hasLogFiles(LiveLab lab) {
+        return !lab.driver().hasInstalledDaemon();
+    }
+
+    /** The last complete lines of a file. Starting {@code tail} would cost more than the rest of a check. */
+    static List<String> readTail(Path log) {
+        for (int bytes = FIRST_READ_BYTES; ; bytes *= 4) {
+            try (var in = Files.newInputStream(log)) {
+                long start = Math.max(0, Files.size(log) - bytes);
+                in.skipNBytes(start);
+                var text = new String(in.readNBytes(bytes), UTF_8);
+                var lines = text.substring(0, text.lastIndexOf('\n') + 1)
+                        .lines()
+                        .skip(start == 0 ? 0 : 1)
+                        .toList();
+                if (start == 0 || lines.size() >= MAX_LINES || bytes >= MAX_READ_BYTES) {
+                    return lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
+                }
+            } catch (IOException _) { // the node has never run, or is being removed
+                return List.of();
+            }
+        }
+    }
+
     /** What is done with the new lines. */
     interface LinesHandler<T> {
         T handle(NewLines lines) throws InterruptedException;
@@ -76,7 +105,11 @@ record NodeLogReader(Path cursors) {
     /** The cursors advance only once the lines are handled, so that a slow or killed reader loses none. */
     <T> T read(LiveLab lab, LinesHandler<T> handler) throws InterruptedException, IOException {
         var nodes = lab.spec().nodes();
-        var tails = InParallel.map(nodes, it -> lab.lastLogLines(it, MAX_LINES));
+        var tails = hasLogFiles(lab)
+                ? nodes.stream()
+                        .map(it -> readTail(lab.driver().location(it).log().onHost()))
+                        .toList()
+                : InParallel.map(nodes, it -> lab.lastLogLines(it, MAX_LINES));
         var before = Json.read(Files.exists(cursors) ? Files.readString(cursors) : "{}");
         var after = new HashMap<String, Integer>();
         var lines = new HashMap<String, List<String>>();

@@ -134,6 +134,25 @@ class FrameInterceptorTest {
     }
 
     @Test
+    void heartbeatsWakeNoSubscriberAndCrowdOutNoAppend() throws Exception {
+        var news = holdQueue.observer().news().listen();
+        var _ = news.await(Duration.ZERO);
+        try (var subscription = holdQueue.observer().subscribe()) {
+            send(MAGIC);
+            for (int i = 0; i < 10; i++) {
+                send(message(HEARTBEAT, 0));
+            }
+            assertThat(news.await(Duration.ZERO)).isFalse();
+            send(message(APPEND, 0));
+
+            assertThat(news.await(Duration.ZERO)).isTrue();
+            assertThat(subscription.poll().messages())
+                    .extracting(MessageEvent::kind)
+                    .containsExactly("heartbeat", "append");
+        }
+    }
+
+    @Test
     void aFloodIsCountedAndCrowdsOutNoVote() throws Exception {
         send(MAGIC, message(APPEND, 0));
         try (var subscription = holdQueue.observer().subscribe()) {

@@ -2,9 +2,14 @@ package turtlelab.labctl.teach.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.lesson.check.ServedRequest;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.lab.LogCursor;
@@ -22,6 +27,16 @@ class NodeLogReaderTest {
                 size,
                 "request content",
                 content));
+    }
+
+    @Test
+    void theTailOfALargeLogHasItsLastCompleteLines(@TempDir Path folder) throws IOException {
+        var lines =
+                IntStream.range(0, 4000).mapToObj(it -> it + "x".repeat(500)).toList();
+        var log = Files.writeString(folder.resolve("log"), String.join("\n", lines) + "\nhalf a li");
+
+        assertThat(NodeLogReader.readTail(log)).isEqualTo(lines.subList(1000, 4000));
+        assertThat(NodeLogReader.readTail(folder.resolve("missing"))).isEmpty();
     }
 
     @Test

@@ -1,12 +1,9 @@
 package turtlelab.labctl.teach.view.source;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,7 +15,6 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
-import turtlelab.labctl.teach.RpcCounters;
 
 /**
  * The pollers for one node. They run after a change, and regularly only for a node that reports none, such as etcd.
@@ -29,10 +25,7 @@ final class NodeWatcher implements AutoCloseable {
     private static final Duration FAST_POLL = Duration.ofMillis(140);
     private static final Duration IDLE_POLL = Duration.ofMillis(500);
     private static final Duration SLOW_POLL = Duration.ofMillis(900);
-    private static final Duration METRICS_POLL = Duration.ofSeconds(3);
-
-    /** The page's graphs show a gap after ten seconds without a sample. */
-    private static final Duration IDLE_METRICS_POLL = Duration.ofSeconds(8);
+    private static final Duration RARE_POLL = Duration.ofSeconds(3);
 
     private final Supplier<LiveLab> lab;
     private final NodeSpec node;
@@ -42,9 +35,8 @@ final class NodeWatcher implements AutoCloseable {
     private final ClusterLabels clusters;
     private final NodeHealthTracker health;
     private final PollerGroup pollers;
-    private final FailedRpcTracker failures;
+    private final MetricsPoller metrics;
     private final Consumer<List<LabEvent>> listener;
-    private final Semaphore newFailures = new Semaphore(0);
     private Optional<String> exitError = Optional.empty();
 
     private boolean hasFailed;
@@ -73,7 +65,7 @@ final class NodeWatcher implements AutoCloseable {
         isRead = shared.isRead();
         listener = shared.listener();
         health = new NodeHealthTracker(node.name(), lab.get().time(), listener);
-        failures = new FailedRpcTracker(node.name());
+        metrics = new MetricsPoller(shared, node, health);
         pollers = new PollerGroup(lab.get().time());
         var waiter = new ChangeWaiter(changes.any(), lab.get().time());
         pollers.add("status", () -> {
@@ -81,58 +73,17 @@ final class NodeWatcher implements AutoCloseable {
             waiter.await(health.hasInspector() ? SLOW_POLL : FAST_POLL, statusInterval());
             return Duration.ZERO;
         });
-        // Finding a remote process is expensive.
-        pollers.addOnChange(
-                "process", changes.setup(), lab.get().hasLocalFiles(node) ? FAST_POLL : SLOW_POLL, this::findProcess);
-        var sampler = new MetricsSampler(node.name());
-        pollers.addOnChange("metrics", changes.any(), METRICS_POLL, () -> pollMetrics(sampler));
-        pollers.add("failures", this::awaitFailures);
-        pollers.addOnChange("exit", changes.setup(), METRICS_POLL, this::announceExitError);
+        // Finding a process in a container or on a machine is expensive.
+        var processPoll = lab.get().driver().hasInstalledDaemon() ? SLOW_POLL : FAST_POLL;
+        pollers.addOnChange("process", changes.setup(), processPoll, this::findProcess);
+        pollers.addOnChange("metrics", changes.any(), MetricsPoller.INTERVAL, metrics::sample);
+        pollers.add("failures", metrics::awaitFailures);
+        pollers.addOnChange("exit", changes.setup(), RARE_POLL, this::announceExitError);
     }
 
     /** Signals that the Raft inspector has counted failed RPCs. */
     void signalFailures() {
-        newFailures.release();
-    }
-
-    private Duration pollMetrics(MetricsSampler sampler) {
-        if (health.isAbsent()) {
-            return ChangeWaiter.RESYNC_INTERVAL;
-        }
-        // Without an inspector, nothing signals failures. One scrape serves both, since etcd always sends all metrics.
-        boolean countsFailures = !health.hasInspector();
-        var wanted = new ArrayList<>(MetricsSampler.METRICS);
-        if (countsFailures) {
-            wanted.add(RpcCounters.METRIC);
-        }
-        var metrics = lab.get().client(node).metrics(wanted).toOptional();
-        metrics.flatMap(sampler::sample).ifPresent(it -> listener.accept(List.of(it)));
-        if (countsFailures) {
-            metrics.ifPresent(this::publishFailures);
-        }
-        if (!isRead.getAsBoolean()) {
-            return ChangeWaiter.RESYNC_INTERVAL;
-        }
-        return countsFailures ? METRICS_POLL : IDLE_METRICS_POLL;
-    }
-
-    private synchronized void publishFailures(String metrics) {
-        listener.accept(List.copyOf(failures.since(metrics)));
-    }
-
-    /** Reports the first failure at once, and later ones in batches. */
-    private Duration awaitFailures() throws InterruptedException {
-        if (!newFailures.tryAcquire(1, TimeUnit.MINUTES)) {
-            return Duration.ZERO;
-        }
-        newFailures.drainPermits();
-        var metrics = lab.get().client(node).metrics(RpcCounters.METRIC).toOptional();
-        if (metrics.isPresent()) {
-            publishFailures(metrics.get());
-        } else if (health.hasInspector()) {
-            signalFailures();
-        }
-        return SLOW_POLL;
+        metrics.signalFailures();
     }
 
     NodeHealthTracker health() {
@@ -153,7 +104,7 @@ final class NodeWatcher implements AutoCloseable {
         if (health.hasInspector()) {
             return ChangeWaiter.RESYNC_INTERVAL;
         }
-        return isRead.getAsBoolean() && !health.isAbsent() ? IDLE_POLL : METRICS_POLL;
+        return isRead.getAsBoolean() && !health.isAbsent() ? IDLE_POLL : RARE_POLL;
     }
 
     private void onStatus(NodeStatus status) {
@@ -186,7 +137,7 @@ final class NodeWatcher implements AutoCloseable {
         } catch (LabException _) {
             health.onMachineLost();
         }
-        return health.hasInspector() ? ChangeWaiter.RESYNC_INTERVAL : METRICS_POLL;
+        return health.hasInspector() ? ChangeWaiter.RESYNC_INTERVAL : RARE_POLL;
     }
 
     @Override
