@@ -6,7 +6,7 @@ Feature: Raft on the projector
     Given no lab is up, and the view is open in a browser
     And the window has 1366 by 650 pixels
 
-  Scenario: Figure 8, with one wrong move and a retry
+  Scenario: Figure 8, with two wrong moves, an undo and a retry
     When she picks "earlier-term" from the list
     Then it starts
     When she answers "turtle3"
@@ -20,6 +20,13 @@ Feature: Raft on the projector
     And she delivers "AppendEntries from turtle1 to turtle2"
     And she delivers "AppendEntries accepted from turtle2"
     Then the lesson says "This step is done."
+    And the stage announces "“report” is on a majority, but not committed"
+    When she delivers "AppendEntries from turtle1 to turtle2"
+    And she presses "Next"
+    Then the lesson says "it will never vote for turtle3"
+    When she undoes her last move
+    Then the lesson says "Step 2 of"
+    And the lesson says "This step is done."
     When she presses "Next"
     Then the lesson says "Step 3 of"
     When she delivers all messages until the stage announces "commits “report”"
@@ -48,9 +55,12 @@ Feature: Raft on the projector
     When she picks "lost-write" from the list
     Then it starts
     And the page says "UNSAFE: the election restriction is turned off"
+    And the page says "put order paid (waiting)"
     When she delivers "AppendEntries from turtle1 to turtle2"
     And she delivers "AppendEntries accepted from turtle2"
     Then the stage announces "turtle1 commits “order”"
+    And the stage announces "put order paid at turtle1 returns OK"
+    And she delivers "commit from turtle1 to turtle2"
     And axe-core finds nothing serious
     When she clicks on turtle1
     And she has "Kill" done
@@ -60,6 +70,7 @@ Feature: Raft on the projector
     Then the page is pictured as "challenge"
     When she presses "Next"
     Then the stage announces "turtle2 refuses the PreVote of turtle3"
+    And the page says "its own last entry (index 9, term 2) is newer"
     And the page does not say "UNSAFE"
     And the page is pictured as "rule-on"
     When she answers "the last entries of both logs"

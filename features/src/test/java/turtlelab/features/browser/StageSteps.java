@@ -65,7 +65,13 @@ public final class StageSteps {
         page().await("it is done", () -> page().count("#lesson-answer[data-kind=done]") == 1);
     }
 
-    @When("she exports the run, and opens the file with networking off")
+    @When("she undoes her last move")
+public void undoes() {
+page().press("Undo");
+page().awaitText("#lesson-answer[data-kind=done]", "lesson undo");
+}
+
+@When("she exports the run, and opens the file with networking off")
     public void opensTheReplay() throws IOException, InterruptedException {
         var file = Path.of("target", "replay.html").toAbsolutePath();
         var lab = browserFixture().lab();

@@ -22,10 +22,7 @@ public final class RejectionLog {
         latest.add(new RejectedMessage(++count, removePayload(message), reason, List.of(values)));
     }
 
-    /** The number of rejections since the node started. */
-    public long count() {
-        return count;
-    }
+    
 
     /** The latest rejections, the oldest first. */
     public List<RejectedMessage> latest() {
