@@ -63,7 +63,9 @@ function draw() {
   const live = playhead.isLive;
   const state = live ? journal.latest : journal.stateAt(time);
   const { latest } = journal;
-  const isStage = latest.clock.rate < 1 || neededTools(latest)?.includes("stage") === true;
+  // Every lesson's setup slows the clock for its first election, which is no reason to change the layout.
+  const isSlowed = latest.clock.rate < 1 && !latest.lesson?.controls?.guide?.settingUp;
+  const isStage = isSlowed || neededTools(latest)?.includes("stage") === true;
   const isCompact = isStage || box.layout.isOpen;
   for (const part of parts) part.draw({ journal, now, time, live, state, choice, isStage, isCompact });
 }

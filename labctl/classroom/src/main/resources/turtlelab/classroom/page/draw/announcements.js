@@ -1,12 +1,11 @@
 // @ts-check
 // The stage's large text: a turned-off rule, a violation or an overwrite, and the latest event.
 
-import { leaderProgress } from "../model/log-tails.js";
-import { entryName } from "./logs.js";
-
 /** @import { Scene } from "../scene.js" */
 
 import { byId, write } from "../../web/text.js";
+import { leaderProgress } from "../model/log-tails.js";
+import { entryName } from "./logs.js";
 
 export class Announcements {
   /** @param {Scene} scene */

@@ -1,12 +1,12 @@
 // @ts-check
 // The sequence diagram: a lifeline for the client and each node, and an arrow for each message. Held ones last.
 
-/** @import { findReasons, isWaiting } from "../model/exchanges.js";
-import { Call, Message } from "../model/events.js" */
+/** @import { Call, Message } from "../model/events.js" */
 /** @import { State } from "../model/state.js" */
 /** @import { Scene } from "../scene.js" */
 
 import { byId, element } from "../../web/text.js";
+import { findReasons, isWaiting } from "../model/exchanges.js";
 import { entryName } from "./logs.js";
 import { displayName, tellFields } from "./messages.js";
 import { changes, classes, shorten, tint } from "./primitives.js";

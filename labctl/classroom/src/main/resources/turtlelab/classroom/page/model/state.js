@@ -2,9 +2,9 @@
 // What is known at one moment: the events up to it, folded. A state is never changed, and its
 // parts stay the same objects while nothing happens to them.
 
-import { isSameCall, isWaiting } from "./exchanges.js";
-
 /** @import * as Events from "./events.js" */
+
+import { isSameCall, isWaiting } from "./exchanges.js";
 
 const ENTRIES_KEPT = 64;
 const KEYS_KEPT = 50;

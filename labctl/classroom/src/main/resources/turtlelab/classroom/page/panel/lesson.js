@@ -21,6 +21,7 @@ export class LessonPanel {
   #question = new StepQuestion((text) => this.#panel.perform(createAction("lesson_answer", text)));
   #stepsChanged = changes();
   #step = 1;
+  #commandCount = 0;
   #commands;
 
   /**
@@ -31,6 +32,8 @@ export class LessonPanel {
     this.#commands = new StepCommands((number) => {
       playhead.goLive();
       if (box.layout.isOpen) box.run(`labctl lesson run ${number}`);
+      // On a small screen, the question that follows the last command is out of sight.
+      if (number === this.#commandCount) byId("live-question").scrollIntoView({ block: "nearest" });
       return box.layout.isOpen;
     });
     for (const verb of ["check", "hint", "next"]) {
@@ -54,6 +57,7 @@ export class LessonPanel {
     for (const id of ["reading", "verdict", "lesson-answer"]) byId(id).hidden = !isShown;
     if (!lesson?.name) return;
     this.#step = lesson.step;
+    this.#commandCount = commands.length;
     if (this.#stepsChanged(lesson.step, lesson.steps)) this.#drawSteps(lesson);
     if (this.#stepChanged(began, lesson.step)) {
       this.#commands.clear();
