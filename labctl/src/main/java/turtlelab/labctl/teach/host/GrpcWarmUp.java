@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import turtlelab.api.KVGrpc;
@@ -25,7 +26,8 @@ final class GrpcWarmUp {
 
     /** Returns whether the put was answered. A failure only leaves the work to the first command. */
     static boolean run() {
-        var server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
+        var server = NettyServerBuilder.forAddress(address)
                 .directExecutor()
                 .addService(new DiscardingStore())
                 .build();
