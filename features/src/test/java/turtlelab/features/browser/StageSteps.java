@@ -7,6 +7,7 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.openqa.selenium.By;
 
 /** Steps for the stage of slow motion, and for its replay. */
@@ -36,11 +37,20 @@ public final class StageSteps {
 
     @When("she delivers all messages until the stage announces {string}")
     public void deliversUntil(String text) {
-        for (int round = 0; !page().text("#announcements").contains(text); round++) {
+        for (int round = 0; !awaitAnnouncementOrMessage(text); round++) {
             assertThat(round).as("rounds").isLessThan(MAX_STEPS);
             page().press("Deliver all");
             assertThat(page().isDone("#time-answer")).isTrue();
         }
+    }
+
+    /** Returns whether the text is announced, which can take a moment after the last delivery. */
+    private static boolean awaitAnnouncementOrMessage(String text) {
+        BooleanSupplier isAnnounced = () -> page().text("#announcements").contains(text);
+        page().await(
+                        text + ", or a held message",
+                        () -> isAnnounced.getAsBoolean() || page().count("#arrows .held") > 0);
+        return isAnnounced.getAsBoolean();
     }
 
     @Then("the stage announces {string}")
@@ -66,12 +76,12 @@ public final class StageSteps {
     }
 
     @When("she undoes her last move")
-public void undoes() {
-page().press("Undo");
-page().awaitText("#lesson-answer[data-kind=done]", "lesson undo");
-}
+    public void undoes() {
+        page().press("Undo");
+        page().awaitText("#lesson-answer[data-kind=done]", "lesson undo");
+    }
 
-@When("she exports the run, and opens the file with networking off")
+    @When("she exports the run, and opens the file with networking off")
     public void opensTheReplay() throws IOException, InterruptedException {
         var file = Path.of("target", "replay.html").toAbsolutePath();
         var lab = browserFixture().lab();

@@ -106,7 +106,10 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
     }
 
     private MachineLostException lost(String why) {
-        var lines = why.strip().lines().toList();
+        // With the log level that Vagrant sets, ssh does not print that its keepalives have timed out.
+        var lines = why.isBlank()
+                ? List.of("the connection was lost; the host may be overloaded")
+                : why.strip().lines().toList();
         var last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
         return new MachineLostException("the machine %s does not answer over ssh (%s): `labctl up` boots it again"
                 .formatted(machine, String.join(" ", last)));

@@ -62,7 +62,7 @@ function turtle(state, name) {
  * @param {Role} candidate
  */
 function tally({ sent, members }, { name, term }) {
-  const grants = sent.filter((it) =>
+  const grants = sent.filter((it) => it.type === "message").filter((it) =>
     it.kind === "vote-granted" && it.fate === "passed" && it.to === name && it.term === term);
   const votes = 1 + new Set(grants.map(({ from }) => from)).size;
   const voters = Math.max(votes, members.filter(({ learner }) => !learner).length);

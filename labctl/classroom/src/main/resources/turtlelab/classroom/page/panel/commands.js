@@ -4,6 +4,8 @@
 import { element } from "../../web/text.js";
 import { button, createAction, ActionPanel } from "./action-preview.js";
 
+/** The tables that these commands print would only repeat the stage, in a column that is too narrow for them. */
+const SHOWN_ON_STAGE = /^labctl time (deliver|drop|timeout)/;
 const TABLE = /\S {2,}\S/;
 
 export class StepCommands {
@@ -36,6 +38,7 @@ export class StepCommands {
       const run = async () => {
         if (panel.isWaiting || this.#onRun(number)) return;
         await panel.perform(createAction("lesson_run", number));
+        if (SHOWN_ON_STAGE.test(command) && box.dataset.kind === "done") box.replaceChildren("✓");
         box.classList.toggle("table", TABLE.test(box.textContent ?? ""));
         box.scrollIntoView({ block: "nearest" });
       };

@@ -168,6 +168,10 @@ function drawVerdict(lesson) {
     : ["Press Check to see what is missing."];
   if (settingUp) missing = ["Your lab is starting. If that has failed, press Retry."];
   const verdict = element("span", {}, ...(unmet ? missing : [done]));
+  for (const code of verdict.querySelectorAll("code")) {
+    const verb = /^labctl lesson (retry|undo)$/.exec(code.textContent ?? "")?.[1];
+    if (verb) code.replaceWith(byId(`lesson-${verb}`).textContent ?? "");
+  }
   const isOpen = Boolean(unmet) && !settingUp;
   for (const verb of ["check", "hint", "solve"]) byId(`lesson-${verb}`).classList.toggle("absent", !isOpen);
   byId("lesson-next").classList.toggle("absent", settingUp);
@@ -180,5 +184,5 @@ function drawVerdict(lesson) {
   if (byId("unmet").textContent !== verdict.textContent) byId("unmet").replaceChildren(verdict);
   byId("unmet").classList.toggle("met", !unmet);
   byId("lesson-next").classList.toggle("main", !unmet);
-  write(byId("lesson-next"), step === steps ? "Next lesson" : "Next");
+  write(byId("lesson-next"), step === steps && !unmet ? "Next lesson" : "Next");
 }

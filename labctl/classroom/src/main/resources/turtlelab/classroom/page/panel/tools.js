@@ -37,5 +37,9 @@ export class Tools {
  */
 export function neededTools({ lesson, incident, lab }) {
   const isOver = !lab?.nodes.length && lesson?.step === lesson?.steps && !lesson?.unmet;
-  return incident?.state === "open" || isOver ? undefined : lesson?.controls?.guide?.tools;
+  if (incident?.state === "open" || isOver) return undefined;
+  const { tools, undo, wasChecked } = lesson?.controls?.guide ?? {};
+  // A participant who has left the step's path needs more than its own moves to get back.
+  const isStuck = undo && lesson?.unmet && (wasChecked || lesson.hints?.length);
+  return tools && isStuck ? [...tools, "messages", "timeout", "advance", "process"] : tools;
 }
