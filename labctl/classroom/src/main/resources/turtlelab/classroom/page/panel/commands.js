@@ -38,7 +38,8 @@ export class StepCommands {
       const run = async () => {
         if (panel.isWaiting || this.#onRun(number)) return;
         await panel.perform(createAction("lesson_run", number));
-        if (SHOWN_ON_STAGE.test(command) && box.dataset.kind === "done") box.replaceChildren("✓");
+        line.classList.toggle("done", box.dataset.kind === "done");
+        if (SHOWN_ON_STAGE.test(command) && box.dataset.kind === "done") panel.close();
         box.classList.toggle("table", TABLE.test(box.textContent ?? ""));
         box.scrollIntoView({ block: "nearest" });
       };
