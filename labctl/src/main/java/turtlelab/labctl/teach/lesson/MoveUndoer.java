@@ -7,7 +7,9 @@ import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.MoveLog;
 import turtlelab.labctl.slowmotion.TimeController;
 
-/** An undoer of the last move in a paused lesson. Real processes cannot go back, so it repeats the others on a new lab. */
+/**
+ * An undoer of the last move in a paused lesson. Real processes cannot go back, so it repeats the others on a new lab.
+ */
 public final class MoveUndoer {
     private final LessonHost host;
     private final LessonController controller;
