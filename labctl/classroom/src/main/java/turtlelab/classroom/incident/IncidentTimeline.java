@@ -51,7 +51,7 @@ public record IncidentTimeline(AttemptRecord history) {
         var typed = Printable.line(String.join(" ", step.words()));
         var shown = typed.length() > MAX_COMMAND_LENGTH ? typed.substring(0, MAX_COMMAND_LENGTH) + "…" : typed;
         var mark = step.changes() ? " [step]" : isFirstSymptom ? " [first sign]" : "";
-        return new Entry(step.at(), "labctl " + shown + mark);
+        return new Entry(step.at(), (typed.startsWith("curl ") ? "" : "labctl ") + shown + mark);
     }
 
     private static Entry of(IncidentAttempt.Remark remark) {

@@ -39,12 +39,17 @@ async function give(name, body, then) {
  * @param {string} verb
  * @param {string} question
  * @param {() => void} then
+ * @param {() => void} [onlyStep] the milder choice of a reset
  */
-function ifSure(verb, question, then) {
+function ifSure(verb, question, then, onlyStep) {
+  byId("only-step").hidden = !onlyStep;
   write(byId("question"), question);
   write(byId("yes"), verb);
   dialog.returnValue = "";
-  dialog.onclose = () => dialog.returnValue === "yes" && then();
+  dialog.onclose = () => {
+    if (dialog.returnValue === "yes") then();
+    if (dialog.returnValue === "step") onlyStep?.();
+  };
   dialog.showModal();
 }
 
@@ -107,6 +112,7 @@ export const actions = {
       "Reset",
       `Reset ${seat.lesson} for ${who(seat)}? ${seat.details.view ? "" : ASKED}`,
       () => give("reset", { seat: seat.seat }, () => `Sent the reset to ${who(seat)}.`),
+      () => give("retry", { seat: seat.seat }, () => `Sent the step's reset to ${who(seat)}.`),
     ),
   dismiss: (seat) =>
     ifSure("Dismiss", `Dismiss ${who(seat)}? ${seat.details.view ? REMOVED : KEPT}`, () =>

@@ -26,7 +26,7 @@ class IncidentReportTest {
         var steps = List.of(
                 IncidentFixtures.step(1_000, "status"),
                 IncidentFixtures.step(2_000, "logs turtle3"),
-                IncidentFixtures.step(3_000, "logs turtle1"),
+                IncidentFixtures.step(3_000, "curl http://a/metrics"),
                 IncidentFixtures.step(61_000, "replace turtle3"));
         var attempt = IncidentFixtures.ATTEMPT.hinted(IncidentFixtures.ATTEMPT.began() + 1_500);
         var attemptRecord = IncidentFixtures.repaired(attempt, List.of(new Outage(62_000, 70_000)), steps);
@@ -35,7 +35,7 @@ class IncidentReportTest {
                         "   0:01  labctl status",
                         "   0:01  Hint: What did turtle3 log before it exited?",
                         "   0:02  labctl logs turtle3 [first sign]",
-                        "   0:03  labctl logs turtle1",
+                        "   0:03  curl http://a/metrics",
                         "   1:01  labctl replace turtle3 [step]",
                         "   1:02  No write is acknowledged.",
                         "   1:10  Writes are back after 8 s.",

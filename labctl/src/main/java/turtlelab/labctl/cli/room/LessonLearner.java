@@ -89,9 +89,9 @@ final class LessonLearner implements RoomLearner {
     }
 
     @Override
-    public boolean reset() {
+    public boolean reset(boolean onlyStep) {
         var home = workspace.folder().path().resolveSibling("");
-        var args = List.of("lesson", "reset", "--lab", home.toString());
+        var args = List.of("lesson", onlyStep ? "retry" : "reset", "--lab", home.toString());
         return workspace.interpreter().call(workspace.session().in(home), args) == ExitCodes.OK;
     }
 }

@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli.room;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.room.teacher.TeacherCommand;
 
@@ -15,9 +16,13 @@ final class RoomResetCommand extends BaseRoomCommand {
     @Parameters(paramLabel = "SEAT", description = "The seat's number, as `labctl room show` lists it.")
     private int seat;
 
+    @Option(names = "--step", description = "Restart only the step that the participant is in.")
+    private boolean onlyStep;
+
     @Override
     void run() {
-        var _ = send(new TeacherCommand.Reset(oneSeat("seat", seat)));
+        int number = oneSeat("seat", seat);
+        var _ = send(onlyStep ? new TeacherCommand.Retry(number) : new TeacherCommand.Reset(number));
         print("Sent the reset to seat " + seat
                 + ", which deletes its lab. The participant is asked, or has allowed it.");
     }

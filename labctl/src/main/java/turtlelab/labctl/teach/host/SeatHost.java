@@ -179,8 +179,8 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         }
 
         @Override
-        public boolean reset() {
-            return learner.reset();
+        public boolean reset(boolean onlyStep) {
+            return learner.reset(onlyStep);
         }
     }
 

@@ -17,6 +17,7 @@ import turtlelab.drivers.local.DetachedProcess;
 /** The client commands that a lesson runs in the background, such as watches and locks. */
 record BackgroundClients(ProgressStore store) {
     private static final int MAX_CLIENTS = 12;
+    private static final int MAX_IN_SEAT = 4;
     private static final int MAX_OUTPUT = 16 * 1024;
 
     /** Starts a command, and returns its number. */
@@ -29,6 +30,14 @@ record BackgroundClients(ProgressStore store) {
         Files.createDirectories(home(number));
         client(number).launch(List.of(), command, setup);
         return number;
+    }
+
+    /** Each client is a JVM, and a seat shares its machine with the class. */
+    void requireRoomInSeat() {
+        if (listPids().size() >= MAX_IN_SEAT) {
+            throw LabException.refused(MAX_IN_SEAT
+                    + " commands still run in the background: let them finish, or run `labctl lesson retry`");
+        }
     }
 
     /** Passes on what they have printed since the last call, each line with its number. */

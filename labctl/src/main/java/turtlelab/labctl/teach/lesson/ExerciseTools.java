@@ -9,6 +9,8 @@ import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.EngineChoice;
 
 /** The addresses, files and real programs of the current lesson or incident, for typed commands. */
@@ -64,6 +66,8 @@ public final class ExerciseTools {
     public String send(SimpleHttp.Request request) throws IOException {
         scope().checkAddresses(request.url());
         var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+        // An incident's timeline shows it. The body is left out, because it may have a password.
+        CommandLog.append(host.folder(), new CommandLog.Entry(FaultStore.now(), 0, List.of("curl", request.url()), 0));
         return lab.clientConfig().http().send(request).body();
     }
 

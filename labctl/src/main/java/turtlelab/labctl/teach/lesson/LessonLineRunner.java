@@ -77,6 +77,9 @@ record LessonLineRunner(
             }
             case LessonLine.Background(var template) -> {
                 var run = expand(template, progress);
+                if (!isScript && host.folder().seat().isPresent()) {
+                    new BackgroundClients(checker.store()).requireRoomInSeat();
+                }
                 var lab = host.existingLab();
                 if (lab.isPresent()) {
                     new MoveRecorder(lab.get()).record(run.args(), "");

@@ -11,6 +11,7 @@ final class NoticeListener {
     // The learner reads these as the trainer's words.
     private static final String REQUESTED = "Please restart this lesson: `labctl lesson reset`.";
     private static final String DONE = "I have reset this lesson for you.";
+    private static final String RETRIED = "I have set this step up again for you.";
     private static final String FAILED = "I could not reset this lesson for you. Please try `labctl lesson reset`.";
 
     private final SeatClient client;
@@ -42,15 +43,19 @@ final class NoticeListener {
         }
         last = notice.number();
         switch (notice.kind()) {
-            case SAY -> learner.show(RoomText.escape(notice.text()));
+            case SAY -> learner.show(retry(notice.retry()) ? RETRIED : RoomText.escape(notice.text()));
             case RESET -> reset(notice.text());
         }
+    }
+
+    private boolean retry(String lesson) {
+        return mayReset && !lesson.isEmpty() && lesson.equals(learner.progress().lesson()) && learner.reset(true);
     }
 
     /** Ignored if the learner has moved on to another lesson. */
     private void reset(String lesson) {
         if (!lesson.isEmpty() && lesson.equals(learner.progress().lesson())) {
-            learner.show(!mayReset ? REQUESTED : learner.reset() ? DONE : FAILED);
+            learner.show(!mayReset ? REQUESTED : learner.reset(false) ? DONE : FAILED);
         }
     }
 }

@@ -10,6 +10,6 @@ public interface RoomLearner {
     /** Shows one line, which is safe to print. */
     void show(String line);
 
-    /** Restarts the lesson; returns whether that worked. */
-    boolean reset();
+    /** Restarts the lesson, or only its current step; returns whether that worked. */
+    boolean reset(boolean onlyStep);
 }

@@ -7,10 +7,20 @@ import java.util.List;
  *
  * @param number strictly increasing, also across restarts of the room
  * @param text the message, or the lesson to reset
+ * @param retry the lesson whose step a message asks to begin again; seats of earlier releases only show the message
  */
-public record TeacherNotice(long number, Kind kind, String text) {
+public record TeacherNotice(
+        long number, Kind kind, String text, @EmptyIfAbsent String retry) {
+    public TeacherNotice(long number, Kind kind, String text) {
+        this(number, kind, text, "");
+    }
+
     public TeacherNotice {
         text = RoomText.atMost(500, "the message", text);
+    }
+
+    public TeacherNotice withRetryOf(String lesson) {
+        return new TeacherNotice(number, kind, text, lesson);
     }
 
     /** The trainer can do nothing else to a learner. */

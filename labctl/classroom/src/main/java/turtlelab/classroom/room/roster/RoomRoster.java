@@ -211,13 +211,25 @@ public final class RoomRoster {
 
     /** Asks one seat to restart its lesson. */
     public synchronized void reset(int number) {
+        var seat = seatInLesson(number);
+        seat.inbox.add(notice(TeacherNotice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
+    }
+
+    /** Asks a seat to begin its step again. */
+    public synchronized void retry(int number) {
+        var seat = seatInLesson(number);
+        var request = notice(TeacherNotice.Kind.SAY, "Please begin this step again: `labctl lesson retry`.");
+        seat.inbox.add(request.withRetryOf(seat.entry.at().lesson()), clock.millis());
+    }
+
+    private Seat seatInLesson(int number) {
         var seat = seatTable.taken(number);
         var state = row(seat.entry).state();
         if (state == RosterRow.State.AWAY || seat.entry.at().lesson().isEmpty()) {
             var why = state == RosterRow.State.AWAY ? "is away" : "has not started a lesson";
             throw new WebException(409, "seat %d %s: send a message instead".formatted(number, why));
         }
-        seat.inbox.add(notice(TeacherNotice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
+        return seat;
     }
 
     public synchronized void lowerHand(int number) {

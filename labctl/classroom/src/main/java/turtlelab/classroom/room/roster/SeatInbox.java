@@ -16,7 +16,9 @@ final class SeatInbox {
 
     private record Sent(TeacherNotice notice, long when) {
         boolean isStale(long now) {
-            return notice.kind() == TeacherNotice.Kind.RESET && now - when > RESET_TTL.toMillis();
+            boolean deletesLab =
+                    notice.kind() == TeacherNotice.Kind.RESET || !notice.retry().isEmpty();
+            return deletesLab && now - when > RESET_TTL.toMillis();
         }
     }
 

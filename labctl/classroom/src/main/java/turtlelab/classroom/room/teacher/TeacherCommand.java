@@ -16,7 +16,15 @@ import turtlelab.classroom.room.roster.RosterRow;
 public sealed interface TeacherCommand {
     /** All command types; the URL path of each is its name. */
     List<Class<? extends TeacherCommand>> KINDS = List.of(
-            Show.class, Export.class, Say.class, Offer.class, Next.class, Reset.class, Lower.class, Dismiss.class);
+            Show.class,
+            Export.class,
+            Say.class,
+            Offer.class,
+            Next.class,
+            Reset.class,
+            Retry.class,
+            Lower.class,
+            Dismiss.class);
 
     /** Executes the command and returns the response. */
     Object execute(RoomRoster roster, String address);
@@ -103,6 +111,16 @@ public sealed interface TeacherCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             roster.reset(seat);
+            return new Done(1);
+        }
+    }
+
+    /** Asks one seat to begin its step again. */
+    @JsonTypeName("retry")
+    record Retry(int seat) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            roster.retry(seat);
             return new Done(1);
         }
     }

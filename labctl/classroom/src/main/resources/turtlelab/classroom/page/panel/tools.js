@@ -37,7 +37,8 @@ export class Tools {
  */
 export function neededTools({ lesson, incident, lab }) {
   const isOver = !lab?.nodes.length && lesson?.step === lesson?.steps && !lesson?.unmet;
-  if (incident?.state === "open" || isOver) return undefined;
+  const isReplaced = incident !== undefined && incident.began > (lesson?.controls?.began ?? 0);
+  if (incident?.state === "open" || isReplaced || isOver) return undefined;
   const { tools, undo, wasChecked } = lesson?.controls?.guide ?? {};
   // A participant who has left the step's path needs more than its own moves to get back.
   const isStuck = undo && lesson?.unmet && (wasChecked || lesson.hints?.length);

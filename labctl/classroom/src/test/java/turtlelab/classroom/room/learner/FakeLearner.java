@@ -8,6 +8,7 @@ import turtlelab.classroom.room.message.SeatMessage;
 final class FakeLearner implements RoomLearner {
     final List<String> told = new CopyOnWriteArrayList<>();
     int resets;
+    int retries;
 
     @Override
     public SeatMessage.At progress() {
@@ -20,8 +21,12 @@ final class FakeLearner implements RoomLearner {
     }
 
     @Override
-    public boolean reset() {
-        resets++;
+    public boolean reset(boolean onlyStep) {
+        if (onlyStep) {
+            retries++;
+        } else {
+            resets++;
+        }
         return true;
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.classroom.room.message.TeacherNotice;
 
 class NoticeListenerTest {
@@ -42,5 +44,16 @@ class NoticeListenerTest {
         hearTwice(true, TeacherNotice.Kind.RESET, "first-cluster");
         assertThat(learner.resets).isZero();
         assertThat(learner.told).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, quorum, 1", "false, quorum, 0", "true, election, 0"})
+    void aStepIsRetriedOnlyWithConsentAndInTheSameLesson(boolean mayReset, String lesson, int retries) {
+        room.notices = List.of(new TeacherNotice(5, TeacherNotice.Kind.SAY, "Please", lesson));
+        assertThat(new NoticeListener(room.client(), learner, mayReset).listen())
+                .isTrue();
+        assertThat(learner.retries).isEqualTo(retries);
+        assertThat(learner.resets).isZero();
+        assertThat(learner.told.contains("Please")).isEqualTo(retries == 0);
     }
 }
