@@ -36,6 +36,7 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ErrorPrinter;
 import turtlelab.labctl.teach.command.LabWorkspace;
+import turtlelab.labctl.teach.view.GrpcWarmUp;
 
 /** The hosted seats of one machine. They are stored, so a restart finds them and their labs. */
 public final class SeatHost implements SeatDirectory, AutoCloseable {
@@ -73,7 +74,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
     public void begin(UnaryOperator<String> links) {
         seatLinks.complete(links);
         start("seat-sweeper", this::sweep);
-        Thread.ofPlatform().daemon().name("grpc-warm-up").start(GrpcWarmUp::run);
+        GrpcWarmUp.start();
     }
 
     public int count() {

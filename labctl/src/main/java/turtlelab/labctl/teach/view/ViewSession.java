@@ -96,7 +96,9 @@ public final class ViewSession implements AutoCloseable {
         return journal;
     }
 
+    /** Prepares for a page, whose buttons and command box call the nodes from this process. */
     public ViewBackend toBackend(CommandConsole console) {
+        GrpcWarmUp.start();
         return new ViewBackend(journal, actions, console, recordingFile);
     }
 
@@ -149,7 +151,7 @@ public final class ViewSession implements AutoCloseable {
         var session = workspace.session();
         var environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(it -> it.matches("ETCDCTL_(ENDPOINTS|API)"));
-        environment.putIfAbsent("ETCDCTL_DIAL_TIMEOUT", "5s"); // the first call loads all of gRPC
+        environment.putIfAbsent("ETCDCTL_DIAL_TIMEOUT", "5s"); // gRPC may still be loading
         var quiet = session.with(new StdStreams(InputStream.nullInputStream(), print, print), Terminal.none())
                 .with(environment)
                 .in(workspace.folder().path().resolveSibling(""));

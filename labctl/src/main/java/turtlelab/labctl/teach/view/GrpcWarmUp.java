@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.host;
+package turtlelab.labctl.teach.view;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.PutRequest;
 import turtlelab.api.PutResponse;
@@ -19,10 +20,18 @@ import turtlelab.common.client.grpc.GrpcChannels;
  * A put to a temporary server in this process. The first call of a JVM loads over 2,000 classes within its deadline,
  * which can use up a participant's five seconds while the whole class starts its labs.
  */
-final class GrpcWarmUp {
+public final class GrpcWarmUp {
     private static final long TIMEOUT_SECONDS = 60;
+    private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     private GrpcWarmUp() {}
+
+    /** Sends the put in the background, once in a process. */
+    public static void start() {
+        if (!STARTED.getAndSet(true)) {
+            Thread.ofPlatform().daemon().name("grpc-warm-up").start(GrpcWarmUp::run);
+        }
+    }
 
     /** Returns whether the put was answered. A failure only leaves the work to the first command. */
     static boolean run() {

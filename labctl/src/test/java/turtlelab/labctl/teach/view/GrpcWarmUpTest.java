@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.host;
+package turtlelab.labctl.teach.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
