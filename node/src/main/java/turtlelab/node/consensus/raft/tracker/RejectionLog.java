@@ -22,8 +22,6 @@ public final class RejectionLog {
         latest.add(new RejectedMessage(++count, removePayload(message), reason, List.of(values)));
     }
 
-    
-
     /** The latest rejections, the oldest first. */
     public List<RejectedMessage> latest() {
         return List.copyOf(latest);
