@@ -19,6 +19,7 @@ import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.consensus.runtime.RaftConsensus;
+import turtlelab.node.grpc.ClientCallLog;
 import turtlelab.node.replica.Replica;
 
 /**

@@ -32,11 +32,11 @@ import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.DebugLog;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.etcdctl.client.GrpcWarmUp;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ErrorPrinter;
 import turtlelab.labctl.teach.command.LabWorkspace;
-import turtlelab.labctl.teach.view.GrpcWarmUp;
 
 /** The hosted seats of one machine. They are stored, so a restart finds them and their labs. */
 public final class SeatHost implements SeatDirectory, AutoCloseable {

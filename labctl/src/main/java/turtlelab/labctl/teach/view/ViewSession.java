@@ -21,6 +21,7 @@ import turtlelab.classroom.page.ViewBackend;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
+import turtlelab.etcdctl.client.GrpcWarmUp;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.Terminal;

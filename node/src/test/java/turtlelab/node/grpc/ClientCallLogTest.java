@@ -1,4 +1,4 @@
-package turtlelab.node.labcontrol;
+package turtlelab.node.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -12,8 +12,6 @@ import turtlelab.api.RangeRequest;
 import turtlelab.api.RangeResponse;
 import turtlelab.common.labclock.RaftStatusReport.ClientCall;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.RpcResult;
 
 class ClientCallLogTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("color");

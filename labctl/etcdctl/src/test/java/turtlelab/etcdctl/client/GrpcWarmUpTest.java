@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.view;
+package turtlelab.etcdctl.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.view;
+package turtlelab.etcdctl.client;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;

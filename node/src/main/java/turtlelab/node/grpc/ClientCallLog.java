@@ -1,4 +1,4 @@
-package turtlelab.node.labcontrol;
+package turtlelab.node.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -14,8 +14,6 @@ import turtlelab.api.TxnRequest;
 import turtlelab.api.TxnResponse;
 import turtlelab.common.labclock.RaftStatusReport.ClientCall;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.grpc.CallObserver;
-import turtlelab.node.grpc.RpcResult;
 
 /**
  * The latest key-value calls of a node's clients, for the stage. It records only in slow motion, so that it costs
@@ -52,7 +50,7 @@ public final class ClientCallLog implements CallObserver {
     }
 
     /** The latest calls, the oldest first. */
-    synchronized List<ClientCall> latest() {
+    public synchronized List<ClientCall> latest() {
         return List.copyOf(calls.values());
     }
 
