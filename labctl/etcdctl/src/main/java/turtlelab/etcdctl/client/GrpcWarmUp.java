@@ -35,6 +35,7 @@ public final class GrpcWarmUp {
 
     /** Returns whether the put was answered. A failure only leaves the work to the first command. */
     static boolean run() {
+        GrpcChannels.preload(); // first, because it also silences the warnings of Netty
         var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
         var server = NettyServerBuilder.forAddress(address)
                 .directExecutor()
