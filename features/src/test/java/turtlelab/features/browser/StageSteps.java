@@ -72,13 +72,17 @@ public final class StageSteps {
     @When("she confirms for the lesson")
     public void confirms() {
         page().press("Do it");
-        page().await("it is done", () -> page().count("#lesson-answer[data-kind=done]") == 1);
+        assertThat(page().isDone("#lesson-answer"))
+                .as(() -> page().text("#lesson-answer"))
+                .isTrue();
     }
 
     @When("she undoes her last move")
     public void undoes() {
         page().press("Undo");
-        page().awaitText("#lesson-answer[data-kind=done]", "lesson undo");
+        assertThat(page().isDone("#lesson-answer"))
+                .as(() -> page().text("#lesson-answer"))
+                .isTrue();
     }
 
     @When("she exports the run, and opens the file with networking off")

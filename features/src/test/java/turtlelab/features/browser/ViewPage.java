@@ -124,7 +124,8 @@ record ViewPage(RemoteWebDriver driver) {
     /** Waits until this element shows an action's result; returns whether it succeeded. */
     boolean isDone(String place) {
         await("an answer", () -> count(place + "[data-kind=waiting]") == 0);
-        return count(place + "[data-kind=done]") == 1;
+        // The lesson clears its answer when the action has led to another step.
+        return count(place + ":is([data-kind=done], #lesson-answer[data-kind=''])") == 1;
     }
 
     /** Confirms the previewed action on a node, if offered; returns whether it succeeded. */

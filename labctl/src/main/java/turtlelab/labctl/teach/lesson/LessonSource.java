@@ -1,6 +1,7 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import turtlelab.classroom.lesson.StepTools;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -26,6 +28,9 @@ import turtlelab.labctl.teach.command.ShortPaths;
 
 /** An event source that publishes the learner's progress. It checks the step when something has happened. */
 public final class LessonSource implements LabEventSource {
+
+    private static final Duration BRIEF_SETUP = Duration.ofMillis(500);
+    private static final Duration SETUP_POLL = Duration.ofMillis(50);
 
     private final ProgressStore store;
     private final LessonChecker checker;
@@ -63,8 +68,19 @@ public final class LessonSource implements LabEventSource {
         }
     }
 
+    /** Most steps begin within a moment. Catching one before that would show "Setting up" until the next check. */
+    private void awaitBriefSetup() throws InterruptedException {
+        var _ = Deadline.in(BRIEF_SETUP, Clock.SYSTEM)
+                .await(
+                        SETUP_POLL,
+                        () -> store.progress()
+                                .filter(it -> it.step() > 1 && !it.hasBegun())
+                                .isEmpty());
+    }
+
     Optional<LabEvent> poll() throws InterruptedException {
         try {
+            awaitBriefSetup();
             var session = checker.check();
             unmetStep = session.filter(it -> !it.unmet().isEmpty());
             return Optional.of(session.map(this::event).orElseGet(this::none));
