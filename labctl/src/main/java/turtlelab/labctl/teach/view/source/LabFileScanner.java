@@ -1,14 +1,10 @@
 package turtlelab.labctl.teach.view.source;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import turtlelab.common.host.FileStamp;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -20,15 +16,8 @@ final class LabFileScanner {
     private final List<Path> otherFiles;
     private Optional<LiveLab> lab = Optional.empty();
     private List<Path> files;
-    private List<Stamp> stamps = List.of();
+    private List<FileStamp> stamps = List.of();
     private Optional<ClockSpeed> speed = Optional.empty();
-
-    /** A file that is replaced twice within one tick of the file system's clock still gets a new key. */
-    private record Stamp(
-            Path file,
-            FileTime modified,
-            long size,
-            @Nullable Object key) {}
 
     /** These files are scanned also while there is no lab. */
     LabFileScanner(List<Path> otherFiles) {
@@ -43,9 +32,9 @@ final class LabFileScanner {
             files = new ArrayList<>(otherFiles);
             now.ifPresent(it -> files.addAll(listFiles(it)));
         }
-        var newStamps = new ArrayList<Stamp>();
+        var newStamps = new ArrayList<FileStamp>();
         for (var file : files) {
-            readStamp(file).ifPresent(newStamps::add);
+            FileStamp.read(file).ifPresent(newStamps::add);
         }
         var newSpeed = now.map(it -> it.faultDaemon().pace());
         boolean hasChanged = !newStamps.equals(stamps) || !newSpeed.equals(speed);
@@ -67,17 +56,5 @@ final class LabFileScanner {
             }
         }
         return files;
-    }
-
-    private static Optional<Stamp> readStamp(Path file) {
-        if (!Files.exists(file)) { // cheaper than the exception
-            return Optional.empty();
-        }
-        try {
-            var it = Files.readAttributes(file, BasicFileAttributes.class);
-            return Optional.of(new Stamp(file, it.lastModifiedTime(), it.size(), it.fileKey()));
-        } catch (IOException _) { // it was just deleted
-            return Optional.empty();
-        }
     }
 }
