@@ -131,6 +131,20 @@ test("steps go from event to event, and after the last to the present", () => {
   assert.ok(playhead.isLive);
 });
 
+test("a step back reaches a leader whose role arrived after the last caption", () => {
+  const journal = lab(
+    role(900, "a", "follower", 2),
+    caption(1000, "b leads"),
+    role(1005, "b", "leader", 2),
+    role(3000, "b", "follower", 3),
+    caption(3000, "no leader"),
+  );
+  const playhead = new Playhead();
+  playhead.standAt(3000);
+  playhead.back(journal, 5000);
+  assert.equal(turtles(journal.stateAt(playhead.time(journal, 5000)))[1].role?.role, "leader");
+});
+
 test("a clock that is off is not taken for a delay", () => {
   const server = new ServerClock();
   server.hear(50_000, 50_000, 10);

@@ -9,7 +9,6 @@ import io.cucumber.java.en.When;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.openqa.selenium.Keys;
 
 /** Steps for the nodes on the page and the actions on them. */
 public final class ClusterViewSteps {
@@ -82,7 +81,7 @@ public final class ClusterViewSteps {
     @Then("the arrow key leads her back to when the old leader led")
     public void goesBack() {
         page().await("the old leader is seen again", () -> {
-            page().pressKey(Keys.ARROW_LEFT);
+            page().stepBack();
             page().awaitText("#corner", "ago");
             return page().leader().filter(chosen::equals).isPresent();
         });

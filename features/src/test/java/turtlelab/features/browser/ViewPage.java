@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.ElementNotInteractableException;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -144,6 +145,17 @@ record ViewPage(RemoteWebDriver driver) {
 
     void pressKey(CharSequence key) {
         new Actions(driver).sendKeys(key).perform();
+    }
+
+    /** Goes to the previous event, and waits until the page has drawn it. */
+    void stepBack() {
+        var before = shownTime();
+        pressKey(Keys.ARROW_LEFT);
+        await("an earlier event", () -> !shownTime().equals(before));
+    }
+
+    private String shownTime() {
+        return all("#needle", "it.dataset.time").getFirst();
     }
 
     void awaitText(String selector, String wanted) {

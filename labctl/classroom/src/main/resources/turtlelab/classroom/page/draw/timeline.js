@@ -60,6 +60,7 @@ export class Timeline {
     const marks = moments.filter(({ at }) => at >= this.#from && at <= this.#to);
     byId("bands").replaceChildren(...this.#bands(within, now), ...this.#marks(marks));
     byId("needle").style.left = this.#percent(time - this.#from);
+    set(byId("needle"), { "data-time": live ? "live" : time });
     write(byId("since"), clockTime(this.#from));
     write(byId("until"), clockTime(this.#to));
     set(byId("zoom"), { "aria-pressed": this.#reach !== NEAR });

@@ -20,7 +20,7 @@ export class TimeSpans {
   /** @type {(Moment & {at: number})[]} */
   moments = [];
   /**
-   * Where a step back or forth ends.
+   * Where a step back or forth ends. The edges of spans are among them, because a role can arrive after its caption.
    * @type {number[]}
    */
   stops = [];
@@ -34,7 +34,7 @@ export class TimeSpans {
   note(event, state) {
     if (event.type === "moment") this.moments.push(event);
     const isStep = event.type === "message" && state.clock.rate === 0;
-    if (isStep || event.type === "moment" || event.type === "caption") this.stops.push(event.at);
+    if (isStep || event.type === "moment" || event.type === "caption") this.#addStop(event.at);
     if (SHAPING.has(event.type)) this.#goOnWith(stretches(state), event.at);
   }
 
@@ -43,6 +43,11 @@ export class TimeSpans {
     this.spans = this.spans.filter(({ from, to }) => to > time && to > from).slice(-MAX_ITEMS);
     this.moments = this.moments.filter(({ at }) => at >= time).slice(-MAX_ITEMS);
     this.stops = this.stops.filter((at) => at >= time).slice(-MAX_ITEMS);
+  }
+
+  /** @param {number} at */
+  #addStop(at) {
+    if (this.stops.at(-1) !== at) this.stops.push(at);
   }
 
   /**
@@ -54,12 +59,14 @@ export class TimeSpans {
     for (const [text, span] of this.#lasting) {
       if (byText.delete(text)) continue;
       span.to = at;
+      this.#addStop(at);
       this.#lasting.delete(text);
     }
     for (const [text, stretch] of byText) {
       const span = { ...stretch, from: at, to: Infinity };
       this.#lasting.set(text, span);
       this.spans.push(span);
+      this.#addStop(at);
     }
   }
 }
