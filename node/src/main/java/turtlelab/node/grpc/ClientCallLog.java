@@ -71,6 +71,8 @@ public final class ClientCallLog implements CallObserver {
     private synchronized void complete(ClientCall call, RpcResult<? extends Message> result) {
         var response = switch (result) {
             case RpcResult.Ok<? extends Message> ok -> describeResponse(ok.message());
+            // A server cannot tell whether the client's deadline passed or its user cancelled the call.
+            case RpcResult.Failed<?> failed when failed.error() == EtcdError.DEADLINE_EXCEEDED -> "the client gave up";
             case RpcResult.Failed<?> failed -> failed.error().text();
         };
         calls.replace(

@@ -53,7 +53,7 @@ class ClientCallLogTest {
         result.accept(RpcResult.ok(PutResponse.getDefaultInstance()));
         assertThat(log.latest())
                 .extracting(ClientCall::response, ClientCall::failed)
-                .containsExactly(tuple("context deadline exceeded", true));
+                .containsExactly(tuple("the client gave up", true));
     }
 
     @Test
