@@ -25,9 +25,7 @@ public final class MoveUndoer {
 
     /** Takes back the last move, also if it belongs to an earlier step, and returns a phrase for it. */
     public String undo(LessonSession session) throws InterruptedException {
-        var plan = UndoPlan.find(host.folder())
-                .orElseThrow(() ->
-                        LabException.refused("there is no move to undo: `labctl lesson retry` begins the step again"));
+        var plan = UndoPlan.require(host.folder());
         var lesson = session.lesson();
         int first = session.progress().step();
         while (first > 1 && lesson.step(first).start().isEmpty()) {

@@ -3,6 +3,7 @@ package turtlelab.labctl.teach.lesson;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.text.Printable;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.MoveLog;
@@ -18,6 +19,15 @@ record UndoPlan(List<Move> kept, List<Move> undone) {
     static Optional<UndoPlan> find(LabFolder folder) {
         var log = new MoveLog(folder.moves());
         return log.isFull() ? Optional.empty() : of(log.read());
+    }
+
+    /** Returns the plan for this lab, or throws the reason why there is none. */
+    static UndoPlan require(LabFolder folder) {
+        var reason = new MoveLog(folder.moves()).isFull()
+                ? "this lab has too many moves to repeat"
+                : "there is no move to undo";
+        return find(folder)
+                .orElseThrow(() -> LabException.refused(reason + ": `labctl lesson retry` begins the step again"));
     }
 
     /** Running time cannot be repeated, so it is taken back with everything after it. */
