@@ -22,6 +22,8 @@ public final class PageSteps {
 
     @Then("the page is pictured as {string}")
     public void takesScreenshot(String name) throws IOException {
+        // Checks such as axe-core block the page, which it then reports as lag.
+        page().await("the page has caught up", () -> !page().text("#corner").endsWith(" lag"));
         Screenshots.save(name, page());
     }
 
