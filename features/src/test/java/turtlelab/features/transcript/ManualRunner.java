@@ -25,12 +25,13 @@ record ManualRunner(Path project, Path scratch) {
 
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
 
-    /** The inherited variables: where Java and containers are. */
+    /** The inherited variables: where Java, installed tools and containers are. */
     private static final Set<String> INHERITED_VARIABLES = Set.of(
             "HOME",
             "USER",
             "JAVA_HOME",
             "TURTLE_JAVA_HOME",
+            "XDG_CACHE_HOME",
             "LAB_CONTAINERS",
             "CONTAINERS_STORAGE_CONF",
             "DOCKER_HOST");
