@@ -36,7 +36,7 @@ public record ServedRequest(String node, String method, boolean ok, String conte
             Pattern.compile("(?:^|request_\\w+:<)key:" + QUOTED + "(?: range_end:" + QUOTED + ")?");
     private static final Pattern REVISION_COMPARE =
             Pattern.compile("compare:<target:(?:MOD|CREATE) key:" + QUOTED + " \\w+_revision:(\\d+)");
-    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3}|.)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2}|x[0-9a-f]{2}|u[0-9a-f]{4}|.)");
 
     private static final Pattern TOKEN = Pattern.compile(QUOTED + "|[{}]|\\s+");
 
@@ -101,10 +101,22 @@ public record ServedRequest(String node, String method, boolean ok, String conte
                 + (content.isEmpty() ? "" : ok ? " (answered)" : " (failed)");
     }
 
+    /** Up to etcd 3.6, each byte beyond printable ASCII is octal. 3.7 keeps printable UTF-8, and has hexadecimal. */
     private static String unescape(String text) {
-        var bytes = ESCAPE.matcher(text)
-                .replaceAll(it -> Matcher.quoteReplacement(
-                        it.group(1).matches("[0-3][0-7]{2}|[nrt]") ? it.group().translateEscapes() : it.group(1)));
+        var bytes = ESCAPE.matcher(toByteChars(text)).replaceAll(it -> Matcher.quoteReplacement(decode(it.group(1))));
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
+    }
+
+    private static String decode(String escape) {
+        if (escape.matches("[xu].+")) {
+            var character = Character.toString(Integer.parseInt(escape.substring(1), 16));
+            return escape.startsWith("x") ? character : toByteChars(character);
+        }
+        return escape.matches("[0-7]{3}|[nrt]") ? ("\\" + escape).translateEscapes() : escape;
+    }
+
+    /** Returns one character for each byte of the text's UTF-8. */
+    private static String toByteChars(String text) {
+        return new String(text.getBytes(UTF_8), StandardCharsets.ISO_8859_1);
     }
 }

@@ -26,4 +26,19 @@ class ServedRequestTest {
         assertThat(List.of("c", "d <e>")).noneMatch(request::covers);
         assertThat(request.guards()).containsExactly("a = 2");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key:'\\000' range_end:'\\000' ", "key:'\\x00' range_end:'\\x00'"})
+    void aRangeOfAllKeysIsReadInEverySpelling(String logged) {
+        var request = new ServedRequest("turtle1", "Range", true, logged.replace('\'', '"'));
+        assertThat(List.of("a", "zebra")).allMatch(request::covers);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key:'\\303\\251\\n\\302\\205' ", "key:'é\\n\\u0085'"})
+    void aKeyBeyondAsciiIsReadInEverySpelling(String logged) {
+        var request = new ServedRequest("turtle1", "Range", true, logged.replace('\'', '"'));
+        assertThat(request.covers("é\n\205")).isTrue();
+        assertThat(request.covers("é")).isFalse();
+    }
 }
