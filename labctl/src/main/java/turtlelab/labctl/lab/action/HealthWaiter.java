@@ -180,7 +180,9 @@ public final class HealthWaiter {
             }
         }
         var log = log(node);
-        var lines = logTail(node).stream().map(line -> "  " + line).collect(Collectors.joining(System.lineSeparator()));
+        var lines = logTail(lab.logSinceLaunch(node, 20 * LOG_LINES)).stream()
+                .map(line -> "  " + line)
+                .collect(Collectors.joining(System.lineSeparator()));
         return LabException.unavailable("%s died right after its start (%s); its log, %s, ends:%n%s"
                 .formatted(
                         node.name(),
@@ -189,14 +191,13 @@ public final class HealthWaiter {
                         lines.isEmpty() ? "  (no output since this start)" : lines));
     }
 
-    /** The end of the log; a Go panic has its reason before a long stack trace. */
-    private List<String> logTail(NodeSpec node) {
-        var lines = lab.logSinceLaunch(node, 20 * LOG_LINES);
-        var panic = lines.stream()
-                .dropWhile(it -> !it.startsWith("panic: "))
+    /** The end of a log, from the fatal error if there is one. etcd surrounds it with long lines and a stack trace. */
+    static List<String> logTail(List<String> lines) {
+        var error = lines.stream()
+                .dropWhile(it -> !it.startsWith("panic: ") && !it.startsWith("{\"level\":\"fatal\""))
                 .limit(LOG_LINES)
                 .toList();
-        return panic.isEmpty() ? lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()) : panic;
+        return error.isEmpty() ? lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()) : error;
     }
 
     private LabException timedOut(LabStatus probe) {

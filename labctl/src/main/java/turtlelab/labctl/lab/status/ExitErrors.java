@@ -62,6 +62,10 @@ final class ExitErrors {
                     + (json.has("error") ? ": " + json.path("error").asText() : "");
         }
         text = Printable.line(text, " ").strip();
-        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
+        if (text.length() <= MAX_LENGTH) {
+            return text;
+        }
+        // An error in Go ends with its cause.
+        return text.substring(0, MAX_LENGTH / 2) + "…" + text.substring(text.length() - MAX_LENGTH / 2);
     }
 }

@@ -100,6 +100,15 @@ class StartActionIT {
     }
 
     @Test
+    void theShownLogBeginsAtTheFatalError() {
+        var info = "{\"level\":\"info\"}";
+        var fatal = "{\"level\":\"fatal\"}";
+        assertThat(HealthWaiter.logTail(List.of(info, fatal))).containsExactly(fatal);
+        assertThat(HealthWaiter.logTail(List.of(info, "panic: why", "trace"))).containsExactly("panic: why", "trace");
+        assertThat(HealthWaiter.logTail(List.of(info))).containsExactly(info);
+    }
+
+    @Test
     void aSingleDaemonThatDiesAtOnceIsReportedToo() {
         provision("turtle1", "turtle2", "turtle3");
         driver.dying.add("turtle2");

@@ -35,6 +35,15 @@ class ExitErrorsTest {
     }
 
     @Test
+    void aLongErrorKeepsItsCause() {
+        assertThat(find("panic: " + "member ".repeat(100) + ": the count is unequal")
+                        .orElseThrow())
+                .startsWith("panic: ")
+                .endsWith("the count is unequal")
+                .hasSize(401);
+    }
+
+    @Test
     void aNodeThatWasStoppedOrKilledHasNone() {
         assertThat(find()).isEmpty();
         assertThat(find(START, STOP)).isEmpty();
