@@ -35,13 +35,6 @@ public record RemoteMember(long id, String name, List<String> peerUrls, List<Str
         return name.isEmpty() ? hex() + " at " + String.join(",", peerUrls) : name;
     }
 
-    /** Formats {@code name=url,name=url}, using the fallback if the member has no name. */
-    public String entry(String fallbackName) {
-        var displayName = name.isEmpty() ? fallbackName : name;
-        return String.join(
-                ",", peerUrls.stream().map(url -> displayName + "=" + url).toList());
-    }
-
     /** Reads a member of the gateway or of the peer port, which differ in the name of the ID. */
     static RemoteMember of(JsonNode json, String idField) {
         return new RemoteMember(

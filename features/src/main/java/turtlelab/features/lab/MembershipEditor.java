@@ -3,10 +3,10 @@ package turtlelab.features.lab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.MembershipChanger;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.client.RetryLoop;
@@ -99,9 +99,8 @@ public final class MembershipEditor {
         if (!Waits.until(ClusterRequests.TIMEOUT, () -> has(lab.members(), url))) { // lists may lag
             throw new AssertionError(turtle.name() + " is not a member: add it first");
         }
-        var cluster = lab.members().stream()
-                .map(member -> member.entry(turtle.name()))
-                .collect(Collectors.joining(","));
+        var cluster = InitialClusterFormatter.format(
+                lab.members(), it -> it.peerUrls().contains(url), turtle.name());
         if (!lab.turtles().contains(turtle)) {
             lab.site().prepareNewNode(turtle);
         }

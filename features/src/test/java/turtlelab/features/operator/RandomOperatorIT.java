@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.drivers.exec.ShellOutput;
 
@@ -38,6 +39,7 @@ class RandomOperatorIT {
     Path folder;
 
     private final KeyLedger keys = new KeyLedger();
+    private String engine = System.getProperty("lab.engine", "turtled");
 
     private interface Sequence {
         void apply(RandomOperator operator) throws IOException, InterruptedException;
@@ -82,8 +84,30 @@ class RandomOperatorIT {
         play(1, new SplittableRandom(0), it -> it.restore(List.of(1), false));
     }
 
+    /** An etcd on a copy of turtle3's data may rename that member before it exits. A setting does so every time. */
+    @Test
+    @NeedsEtcd
+    void aNodeIsReplacedAlthoughAnotherMemberHasItsName() throws Exception {
+        engine = "etcd";
+        play(3, new SplittableRandom(0), operator -> {
+            var lab = operator.lab();
+            var rename = "sed -i '/^ETCD_NAME=/s/turtle./%s/' .lab/turtle3/*.conf";
+            lab.labctl("stop turtle3");
+            lab.shell(rename.formatted("turtle2"));
+            lab.labctl("start turtle3");
+            lab.shell(rename.formatted("turtle3"));
+            eventually(
+                    "the member is renamed",
+                    () -> !lab.etcdctl(1, "member list").out().contains("turtle3"));
+
+            assertThat(lab.labctl("replace turtle2").exitCode()).isZero();
+            assertThat(lab.labctl("doctor").output())
+                    .contains("turtle3: the member list calls it turtle2", "labctl restart turtle3`");
+        });
+    }
+
     private void play(int nodes, RandomGenerator random, Sequence sequence) throws Exception {
-        try (var lab = new OperatedLab(folder, System.getProperty("lab.engine", "turtled"))) {
+        try (var lab = new OperatedLab(folder, engine)) {
             try {
                 lab.create(nodes);
                 keys.write(

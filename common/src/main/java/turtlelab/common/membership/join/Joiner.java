@@ -9,6 +9,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.LivenessProbe;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.discovery.RegistryException;
@@ -192,12 +193,7 @@ public final class Joiner {
 
     /** Formats all members as an initial cluster, with the joining node under its own name. */
     static String initialCluster(List<RemoteMember> members, long self, JoinRequest.LocalNode node) {
-        return members.stream()
-                .map(member -> member.id() == self
-                        ? new RemoteMember(self, node.name(), member.peerUrls(), List.of(), member.learner())
-                                .entry(node.name())
-                        : member.entry(member.hex()))
-                .collect(Collectors.joining(","));
+        return InitialClusterFormatter.format(members, it -> it.id() == self, node.name());
     }
 
     static LivenessProbe probe(JoinRequest request, Clock clock) {

@@ -3,9 +3,9 @@ package turtlelab.labctl.lab.action;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.MembershipChanger;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.client.RetryLoop;
@@ -54,16 +54,11 @@ record MemberEditor(LiveLab lab, NodeClient client) {
     /** The initial-cluster value for this joining node, including itself. */
     static String initialCluster(LiveLab lab, NodeSpec node, List<RemoteMember> members) {
         var own = lab.urls(node).peer();
-        var names = new HashSet<>(List.of(node.name()));
-        var entries = new ArrayList<String>();
-        for (var member : members) {
-            if (!member.peerUrls().contains(own)) {
-                // A name may be missing, or be there twice after a node has run on copied data.
-                boolean isUnique = !member.name().isEmpty() && names.add(member.name());
-                member.peerUrls().forEach(url -> entries.add((isUnique ? member.name() : member.hex()) + "=" + url));
-            }
-        }
-        entries.add(node.name() + "=" + own);
-        return String.join(",", entries);
+        // The list may be from before the node's member was added.
+        var joining = new RemoteMember(0, node.name(), List.of(own), List.of(), false);
+        var all = new ArrayList<>(members);
+        all.removeIf(it -> it.peerUrls().contains(own));
+        all.add(joining);
+        return InitialClusterFormatter.format(all, joining::equals, node.name());
     }
 }

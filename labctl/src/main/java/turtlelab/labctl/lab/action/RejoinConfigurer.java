@@ -1,7 +1,9 @@
 package turtlelab.labctl.lab.action;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -41,9 +43,11 @@ record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
     }
 
     private void write(NodeSpec node, NodeConf conf, List<RemoteMember> members) {
-        var entries = members.stream().map(it -> it.entry(node.name())).sorted().toList();
+        var sorted = members.stream()
+                .sorted(Comparator.comparing(it -> it.started() ? it.name() : node.name()))
+                .toList();
         var settings = new LinkedHashMap<>(conf.settings());
-        settings.put(CLUSTER, String.join(",", entries));
+        settings.put(CLUSTER, InitialClusterFormatter.format(sorted, it -> !it.started(), node.name()));
         if (!"existing".equals(settings.put(STATE, "existing"))) {
             progress.stage(node.name(), "joins with initial-cluster-state=existing");
         }

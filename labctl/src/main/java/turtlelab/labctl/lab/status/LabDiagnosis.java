@@ -26,6 +26,12 @@ public record LabDiagnosis(List<Diagnostic> findings, String fix) {
         status.split().ifPresent(it -> findings.add(Diagnostic.problem(it.cause(), "")));
         for (var member : status.members()) {
             member.problem().ifPresent(it -> findings.add(Diagnostic.problem(it, "")));
+            if (member.isMisnamed(lab.spec().nodes())) {
+                findings.add(Diagnostic.note(
+                        "%s: the member list calls it %s"
+                                .formatted(member.name(), member.member().name()),
+                        ""));
+            }
         }
         if (!status.voters().hasQuorum()) {
             status.describeQuorum().ifPresent(it -> findings.add(Diagnostic.problem(it, "")));

@@ -1,5 +1,6 @@
 package turtlelab.labctl.lab.status;
 
+import java.util.List;
 import java.util.Optional;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
@@ -29,6 +30,16 @@ public record MemberReport(
 
     public boolean isHealthy() {
         return health == NodeHealth.HEALTHY;
+    }
+
+    /**
+     * Whether it is listed with the name of another of these nodes. A node on a copy of its data publishes a name and
+     * client URLs for it, which stay until the member's own node restarts.
+     */
+    boolean isMisnamed(List<NodeSpec> nodes) {
+        return isHealthy()
+                && !name().equals(member.name())
+                && nodes.stream().anyMatch(it -> it.name().equals(member.name()));
     }
 
     /** Its role in a word. */

@@ -198,7 +198,7 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
             return "look for the cause in `labctl logs %s`. If that lasts, %s".formatted(names(stuck), remedy);
         }
         if (nodes(NodeReport::isFull).isEmpty()) {
-            return "see the logs of the members that are no nodes of this lab";
+            return correctNames().orElse("see the logs of the members that are no nodes of this lab");
         }
         long revision = status.reports().stream()
                 .flatMap(it -> it.status().stream())
@@ -213,6 +213,13 @@ record RepairPlanner(LiveLab lab, LabStatus status) {
                         + " `labctl ctl alarm disarm`."
                         + " If it fills again at once, delete keys or raise quota-backend-bytes")
                 .formatted(revision);
+    }
+
+    private Optional<String> correctNames() {
+        return status.members().stream()
+                .filter(it -> it.isMisnamed(lab.spec().nodes()))
+                .findFirst()
+                .map(it -> "run `labctl restart %s`, so that it publishes its own name again".formatted(it.name()));
     }
 
     /** Whether the member waits at the address that {@code labctl add} would take. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +16,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.LoopbackUrls;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteMember;
@@ -233,9 +233,7 @@ public final class AutoClusterHost implements AutoCloseable {
     /** A failed start is retried until the start lease expires; then another host is nominated. */
     private void start(List<RemoteMember> members) throws Exception {
         serverLauncher.archiveData().ifPresent(path -> LOG.info("moved the old data directory to {}", path));
-        var list = members.stream()
-                .map(it -> it.entry(isOwn(it) ? config.name() : it.hex()))
-                .collect(Collectors.joining(","));
+        var list = InitialClusterFormatter.format(members, this::isOwn, config.name());
         try {
             server = serverLauncher.start(new StartMode.Joining(list));
         } catch (InterruptedException e) {
