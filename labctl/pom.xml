@@ -14,7 +14,6 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
   <properties>
     <test.processes>2</test.processes>
     <it.processes>2</it.processes>
-    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>

@@ -33,6 +33,9 @@ final class TextRules {
     /** The product's own addresses, in 127.0 and 127.1, also serve as mere text. */
     private static final Pattern NUMBERED_NETWORK = Pattern.compile("\\b127\\.(?![01]\\.|255\\.)(?:\\d+|%d)\\.");
 
+    private static final Pattern REQUIRED_TEST_NAME = Pattern.compile("failIfNoSpecifiedTests>true");
+    private static final Pattern SINGLE_MODULE_BUILD = Pattern.compile("mvnw(?!.* -am).* -pl [a-z]");
+
     private static final Pattern DEEP_INDENTATION = Pattern.compile("(?<=^ {40}) *\\S+");
 
     private TextRules() {}
@@ -74,6 +77,14 @@ final class TextRules {
     static List<RuleViolation> allocatedNetworks(SourceFile source) {
         if (!source.isJava() || !source.isTest()) return List.of();
         return matches(source, source.text(), NUMBERED_NETWORK, "use TestNetwork");
+    }
+
+    /** A module's tests need the modules below it, so those must be built, and must accept a name that they lack. */
+    static List<RuleViolation> selectableTests(SourceFile source) {
+        if (source.name().equals("pom.xml")) {
+            return matches(source, source.text(), REQUIRED_TEST_NAME, "leave unknown names to TestNameCheck");
+        }
+        return matches(source, source.text(), SINGLE_MODULE_BUILD, "add -am");
     }
 
     static List<RuleViolation> shallowIndentation(SourceFile source) {

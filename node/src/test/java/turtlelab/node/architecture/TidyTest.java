@@ -51,6 +51,11 @@ class TidyTest {
     }
 
     @Test
+    void testsCanBeSelectedByNameInAFreshClone() {
+        assertNoViolations(TextRules::selectableTests);
+    }
+
+    @Test
     void expressionsAreNotNestedDeeply() {
         assertNoViolations(TextRules::shallowIndentation);
     }

@@ -41,7 +41,8 @@ public final class SeedRunner {
         var lines = new ArrayList<>(result.world().trace().lines());
         lines.addAll(result.nodes());
         lines.add("seed " + seed + ": " + result.violation());
-        lines.add("repeat: ./mvnw -pl node test -Dtest=SimulationTest -Dsim.first=%d -Dsim.seeds=1".formatted(seed));
+        lines.add(
+                "repeat: ./mvnw -pl node -am test -Dtest=SimulationTest -Dsim.first=%d -Dsim.seeds=1".formatted(seed));
         return "\n" + String.join("\n", lines) + "\n";
     }
 
