@@ -10,6 +10,7 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.etcdctl.EtcdctlMain;
+import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
@@ -35,7 +36,9 @@ public final class TheHealthSummary {
         var out = new ByteArrayOutputStream();
         var printed = new PrintStream(out, true, StandardCharsets.UTF_8);
         var streams = new StdStreams(InputStream.nullInputStream(), printed, printed);
-        var _ = EtcdctlMain.run(words, streams, Map.of("ETCDCTL_API", "2"));
+        // cluster-health dials the advertised URLs, which the host of VirtualBox reaches only by forwarded ports.
+        var context = new CtlContext(streams, Map.of("ETCDCTL_API", "2"), lab.time()).routedBy(lab::route);
+        var _ = EtcdctlMain.run(words, context);
         return out.toString(StandardCharsets.UTF_8).lines().reduce("", (_, line) -> line);
     }
 }
