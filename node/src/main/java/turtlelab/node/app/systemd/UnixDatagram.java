@@ -32,6 +32,8 @@ final class UnixDatagram {
     private static final int SOL_SOCKET = 1;
     private static final int SO_SNDTIMEO = 21;
     private static final long SECONDS_TO_WAIT = 5;
+    private static final int EINTR = 4;
+    private static final int MAX_ATTEMPTS = 3;
 
     /** {@code sizeof(sun_path)}. */
     private static final int MAX_PATH_BYTES = 108;
@@ -44,7 +46,7 @@ final class UnixDatagram {
     private UnixDatagram() {}
 
     /**
-     * Sends it, and waits for a receiver whose queue is full for at most five seconds.
+     * Sends it, and waits for a receiver whose queue is full for at most five seconds per attempt.
      *
      * @param path of the socket; one that begins with {@code @} is an abstract name
      * @throws IOException when it cannot be sent; the message says to where, and why
@@ -70,13 +72,28 @@ final class UnixDatagram {
             try {
                 var time = arena.allocateFrom(JAVA_LONG, SECONDS_TO_WAIT, 0); // a timeval
                 invoke("setsockopt", socket, SOL_SOCKET, SO_SNDTIMEO, at(time), time.byteSize(), 0);
-                var content = at(arena.allocateFrom(JAVA_BYTE, bytes));
-                var receiver = at(address);
-                var length = address.byteSize();
-                invoke("sendto", socket, content, bytes.length, MSG_NOSIGNAL, receiver, length);
+                sendTo(socket, arena.allocateFrom(JAVA_BYTE, bytes), address);
             } finally {
                 invoke("close", socket, 0, 0, 0, 0, 0);
             }
+        }
+
+        /** A send that waits with a timeout fails with EINTR when the process is paused, so it is repeated. */
+        private void sendTo(int socket, MemorySegment data, MemorySegment address) throws IOException {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    invoke("sendto", socket, at(data), data.byteSize(), MSG_NOSIGNAL, at(address), address.byteSize());
+                    return;
+                } catch (IOException e) {
+                    if (errno() != EINTR || attempt == MAX_ATTEMPTS) {
+                        throw e;
+                    }
+                }
+            }
+        }
+
+        private int errno() {
+            return (int) CALL_STATE.varHandle(PathElement.groupElement("errno")).get(state, 0L);
         }
 
         private static long at(MemorySegment segment) {
@@ -109,8 +126,7 @@ final class UnixDatagram {
                 throw new IllegalStateException(other);
             }
             if (result < 0) {
-                var errno = CALL_STATE.varHandle(PathElement.groupElement("errno"));
-                throw new IOException("%s: %s failed, errno %d".formatted(path, function, (int) errno.get(state, 0L)));
+                throw new IOException("%s: %s failed, errno %d".formatted(path, function, errno()));
             }
             return result;
         }

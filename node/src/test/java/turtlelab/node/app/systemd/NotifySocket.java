@@ -18,6 +18,7 @@ import turtlelab.common.base.TestTimeouts;
 /** A fake of systemd's notification socket: a bound Unix socket that receives datagrams. */
 public final class NotifySocket implements AutoCloseable {
     private static final int MAX_BYTES = 4096;
+    private static final short POLLIN = 1;
     private static final long SECONDS_TO_WAIT = TestTimeouts.seconds(30);
 
     private final Arena arena = Arena.ofShared();
@@ -36,8 +37,6 @@ public final class NotifySocket implements AutoCloseable {
         if (call("bind", socket, address, (int) address.byteSize()) != 0) {
             throw new IllegalStateException("cannot bind " + name);
         }
-        var time = arena.allocateFrom(JAVA_LONG, SECONDS_TO_WAIT, 0);
-        call("setsockopt", socket, 1, 20, time, (int) time.byteSize()); // SO_RCVTIMEO
     }
 
     /** Binds it in a folder. */
@@ -47,12 +46,15 @@ public final class NotifySocket implements AutoCloseable {
 
     /** The next datagram; fails when none comes in time. */
     public String next() throws Throwable {
-        var room = arena.allocate(MAX_BYTES);
-        long length = call("recv", socket, room, (long) MAX_BYTES, 0);
-        if (length < 0) {
-            throw new AssertionError("nothing was told within " + SECONDS_TO_WAIT + " s");
+        // poll goes on waiting after the process was suspended. A recv with SO_RCVTIMEO would fail with EINTR.
+        var pollfd = arena.allocateFrom(JAVA_INT, socket, 0);
+        pollfd.set(JAVA_SHORT, JAVA_INT.byteSize(), POLLIN);
+        if (call("poll", pollfd, 1L, (int) SECONDS_TO_WAIT * 1000) != 1) {
+            throw new AssertionError("no notification arrived within " + SECONDS_TO_WAIT + " s");
         }
-        return new String(room.asSlice(0, length).toArray(JAVA_BYTE), UTF_8);
+        var buffer = arena.allocate(MAX_BYTES);
+        long length = call("recv", socket, buffer, (long) MAX_BYTES, 0);
+        return new String(buffer.asSlice(0, length).toArray(JAVA_BYTE), UTF_8);
     }
 
     @SuppressWarnings("restricted") // native access is what this is about
