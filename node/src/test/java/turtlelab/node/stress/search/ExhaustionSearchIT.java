@@ -47,6 +47,7 @@ final class ExhaustionSearchIT {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void noLegalRequestEndsTheNode(long seed) throws Exception {
+        System.out.println("searching with seed " + seed);
         // Neighbouring seeds of Random begin with nearly the same numbers.
         var random = new Random(new SplittableRandom(seed).nextLong());
         var node = new SearchedNode(directory, NETWORK);
