@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.base.concurrent.TimeSlice;
 
 /**
  * A sequential writer of a bbolt file, so that it can be streamed. The first pages refer to the
@@ -55,6 +56,7 @@ public final class BoltWriter {
     private static final class Pass implements BoltSink, BoltTreeWriter.Allocator {
         private final @Nullable Output output;
         private final BoltTreeWriter buckets = new BoltTreeWriter(this, BoltPage.BUCKET);
+        private final TimeSlice slice = new TimeSlice();
         private BoltTreeWriter entries = new BoltTreeWriter(this, 0);
         private Bytes name = Bytes.EMPTY;
         private long next = FREE_LIST + 1;
@@ -91,7 +93,9 @@ public final class BoltWriter {
         public long put(int count, BoltTreeWriter.Node node) throws IOException {
             var id = next;
             next += count;
-            if (output != null) {
+            if (output == null) {
+                slice.pauseIfExpired(); // In the second pass, the output sets the pace.
+            } else {
                 output.write(node.at(id));
             }
             return id;

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import java.util.Iterator;
 import java.util.concurrent.atomic.LongAdder;
 import turtlelab.api.RangeResponse;
+import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.state.mvcc.KeyValue;
 import turtlelab.node.state.mvcc.RangeScan;
 
@@ -43,8 +44,11 @@ public record RangeParts(RangeScan.Open scan) implements Iterable<RangeResponse>
     /** The encoded size of all parts; reads them once. */
     public long serializedSize() {
         var size = new LongAdder();
-        scan.forEachUnordered(it -> size.add(
-                CodedOutputStream.computeMessageSize(RangeResponse.KVS_FIELD_NUMBER, ResponseMapper.keyValue(it))));
+        var slice = new TimeSlice();
+        scan.forEachUnordered(it -> {
+            size.add(CodedOutputStream.computeMessageSize(RangeResponse.KVS_FIELD_NUMBER, ResponseMapper.keyValue(it)));
+            slice.pauseIfExpired();
+        });
         return size.sum();
     }
 }

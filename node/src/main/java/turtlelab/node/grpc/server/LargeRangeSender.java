@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.MemoryReservation;
 import turtlelab.node.grpc.RangeParts;
@@ -42,6 +43,7 @@ record LargeRangeSender(Http2Call call, GrpcTraffic traffic) {
         }
         var inFlight = call.write(
                 ByteBuffer.allocate(1 + Integer.BYTES).putInt(1, (int) size).array());
+        var slice = new TimeSlice();
         for (var part : parts) {
             var bytes = part.toByteArray();
             if (!isSent(inFlight)) {
@@ -49,6 +51,7 @@ record LargeRangeSender(Http2Call call, GrpcTraffic traffic) {
             }
             inFlight = call.write(bytes);
             traffic.countSent(bytes.length);
+            slice.pauseIfExpired();
         }
         return isSent(call.write(summary.toByteArray())) ? Status.OK : EtcdError.TIMED_OUT.status();
     }

@@ -2,6 +2,7 @@ package turtlelab.node.grpc.stream;
 
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.grpc.EtcdError;
 
 /** A call with one request, whose responses a virtual thread sends at the client's pace. */
@@ -13,6 +14,7 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
     private final String threadName;
     private final Q emptyRequest;
     private final ClientWaiter waiter = new ClientWaiter();
+    private final TimeSlice slice = new TimeSlice();
     private boolean started;
 
     protected PacedStream(ResponseSink<A> sink, String threadName, Q emptyRequest) {
@@ -50,6 +52,7 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
 
     /** Waits until the client is ready; throws if the call has ended or timed out. */
     protected final void awaitReady() throws ClosedChannelException {
+        slice.pauseIfExpired();
         if (!waiter.await(sink::isReady, TIMEOUT)) {
             sink.fail(EtcdError.TIMED_OUT);
             throw new ClosedChannelException();

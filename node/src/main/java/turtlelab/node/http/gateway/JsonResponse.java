@@ -17,6 +17,7 @@ import java.util.List;
 import org.eclipse.jetty.http.HttpStatus;
 import turtlelab.api.KeyValue;
 import turtlelab.api.RangeResponse;
+import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RangeParts;
 
@@ -62,10 +63,12 @@ final class JsonResponse {
                 .split("\\{}", 2);
         out.write(around[0].getBytes(UTF_8));
         var separator = "";
+        var slice = new TimeSlice();
         for (var part : parts) {
             for (var kv : part.getKvsList()) {
                 out.write(separator.getBytes(UTF_8));
                 encode(List.of(kv)).writeTo(out);
+                slice.pauseIfExpired();
                 separator = ",";
             }
         }
