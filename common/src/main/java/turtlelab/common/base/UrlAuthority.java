@@ -19,4 +19,9 @@ public record UrlAuthority(String host, int port) {
                 ? new UrlAuthority(named.group(1), Integer.parseInt(Objects.toString(named.group(2), "-1")))
                 : new UrlAuthority(Objects.toString(url.getHost(), ""), url.getPort());
     }
+
+    /** The form {@code HOST:PORT}. */
+    public String hostPort() {
+        return host + ":" + port;
+    }
 }

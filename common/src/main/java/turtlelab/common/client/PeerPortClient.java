@@ -51,6 +51,32 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
         return reply.clusterId();
     }
 
+    /**
+     * The hash of the keys up to this revision, or up to the newest for 0; empty if the member cannot tell. Unlike the
+     * client API this needs no login, which would be written to the Raft log.
+     */
+    public Optional<KeyHash> hashKeys(long revision) {
+        // etcd reads the revision from the body, and turtled from the query.
+        var request = new SimpleHttp.Request(
+                "GET",
+                url + "/members/hashkv?revision=" + revision,
+                "application/json",
+                "{\"revision\":" + revision + "}");
+        try {
+            var json = Json.read(SimpleHttp.send(request, timeout, tls).body());
+            long newest = json.path("hash_revision")
+                    .asLong(json.at("/header/revision").asLong());
+            return json.has("hash")
+                    ? Optional.of(new KeyHash(
+                            json.path("hash").asLong(),
+                            revision > 0 ? revision : newest,
+                            Math.max(0, json.path("compact_revision").asLong())))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Whether the cluster is being downgraded; empty if the member cannot tell. */
     public Optional<Boolean> isDowngrading() {
         try {

@@ -3,7 +3,7 @@ package turtlelab.features.lab;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.LabDiagnosis;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.provider.LabProvider;
 
 /** The user's running lab, which is neither started nor removed. */

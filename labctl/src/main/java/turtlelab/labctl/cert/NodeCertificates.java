@@ -29,7 +29,7 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.MachineDriver;
 
 /** A node's two certificates, and their copies in the folder {@code tls} beside its settings. */
-public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
+public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node, String address) {
     private static final int CLIENT_PORT = 2379;
 
     /** How far from its own address a peer certificate names those of other nodes. */
@@ -67,10 +67,6 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
                         Stream.concat(externalAddress().stream(), more))
                 .distinct()
                 .toList();
-    }
-
-    String address() {
-        return driver.location(node).address();
     }
 
     /** The address that labctl connects to, which differs for a cloud machine once it exists. */
@@ -121,6 +117,11 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
             }
         }
         upload();
+        return settings();
+    }
+
+    /** The settings that refer to the node's TLS files. */
+    public Map<String, String> settings() {
         var settings = new TreeMap<String, String>();
         addSettings("ETCD_", server(), settings);
         addSettings("ETCD_PEER_", peer(), settings);

@@ -28,7 +28,6 @@ import turtlelab.labctl.setting.EtcdFeature;
 public final class NodeClient {
 
     private static final int OK = 200;
-    private static final String NOT_HEALTHY = "it says it is not healthy: ";
 
     private final GatewayCluster gateway;
     private final BooleanSupplier isDisplaced;
@@ -102,18 +101,18 @@ public final class NodeClient {
     }
 
     /** Why the node cannot serve a linearizable read; empty if it can. */
-    public NodeResult<String> healthError() {
+    public NodeResult<Optional<HealthProblem>> healthError() {
         return healthError(false);
     }
 
     /**
      * The health error, ignoring NOSPACE: a full node still serves reads and takes part in Raft.
      */
-    public NodeResult<String> healthErrorIgnoringSpace() {
+    public NodeResult<Optional<HealthProblem>> healthErrorIgnoringSpace() {
         return healthError(true);
     }
 
-    private NodeResult<String> healthError(boolean ignoresSpace) {
+    private NodeResult<Optional<HealthProblem>> healthError(boolean ignoresSpace) {
         return attempt(() -> {
             var version = Json.read(get("/version").body());
             if (version.has("turtled")
@@ -122,25 +121,32 @@ public final class NodeClient {
             }
             try {
                 var problem = new V3HealthCheck(anonymous()).findProblem(ignoresSpace);
-                return problem.isEmpty() ? "" : NOT_HEALTHY + problem;
+                return problem.isEmpty() ? Optional.empty() : Optional.of(HealthProblem.ofReason(problem));
             } catch (GatewayException e) {
                 // With authentication on, only /health tells the alarms without a login.
-                return e.isDenied() ? askHealthEndpoint(ignoresSpace) : explain(e);
+                return e.isDenied()
+                        ? askHealthEndpoint(ignoresSpace)
+                        : Optional.of(new HealthProblem(HealthProblem.Kind.READ_FAILED, explain(e)));
             }
         });
     }
 
-    private String askHealthEndpoint(boolean ignoresSpace) throws IOException {
+    private Optional<HealthProblem> askHealthEndpoint(boolean ignoresSpace) throws IOException {
         var body = get(ignoresSpace ? "/health?exclude=NOSPACE" : "/health").body();
-        return Json.read(body).path("health").asBoolean(false) ? "" : NOT_HEALTHY + body.strip();
+        var json = Json.read(body);
+        return json.path("health").asBoolean(false)
+                ? Optional.empty()
+                : Optional.of(HealthProblem.ofReason(json.path("reason").asText(body.strip())));
     }
 
     /** Succeeds only if the node can serve a linearizable read. */
     public NodeResult<Boolean> health() {
         return switch (healthError()) {
-            case NodeResult.Success<String>(var error) when error.isEmpty() -> new NodeResult.Success<>(true);
-            case NodeResult.Success<String>(var error) -> new NodeResult.Failure<>(error);
-            case NodeResult.Failure<String>(var why) -> new NodeResult.Failure<>(why);
+            case NodeResult.Success<Optional<HealthProblem>>(var error)
+            when error.isEmpty() -> new NodeResult.Success<>(true);
+            case NodeResult.Success<Optional<HealthProblem>>(var error) ->
+                new NodeResult.Failure<>(error.orElseThrow().text());
+            case NodeResult.Failure<Optional<HealthProblem>>(var why) -> new NodeResult.Failure<>(why);
         };
     }
 

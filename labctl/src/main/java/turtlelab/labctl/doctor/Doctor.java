@@ -24,7 +24,6 @@ public record Doctor(LiveLab lab, Map<String, String> environment) {
                 new ProgramChecks(lab)::findings,
                 new DriverChecks(lab, environment)::findings,
                 new VmChecks(lab, environment, Path.of("/"), HostAddress.list(), arm)::findings,
-                new CertificateChecks(lab)::findings,
                 new NodeChecks(lab)::findings,
                 new DnsChecks(lab)::findings);
     }

@@ -5,10 +5,10 @@ import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.Cause;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
-import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 
 /**
@@ -43,11 +43,25 @@ record NodeChecks(LiveLab lab) {
         try {
             var status = provider.examine();
             var findings = new ArrayList<Diagnostic>();
-            status.reports().stream()
-                    .filter(NodeReport::isHealthy)
-                    .forEach(it -> findings.add(Diagnostic.ok(it.node().name() + ": healthy")));
             var diagnosis = provider.diagnose(status);
-            diagnosis.findings().forEach(it -> findings.add(new Diagnostic(it.level(), it.what(), diagnosis.fix())));
+            for (var report : status.reports()) {
+                if (report.isHealthy()
+                        && diagnosis.findings().stream()
+                                .noneMatch(it -> it.isProblem() && it.concerns(report.node()))) {
+                    findings.add(Diagnostic.ok(report.node().name() + ": healthy"));
+                }
+            }
+            diagnosis.checks().forEach(it -> findings.add(Diagnostic.ok(it)));
+            for (var it : diagnosis.findings()) {
+                var level = it.isProblem() ? Diagnostic.Level.PROBLEM : Diagnostic.Level.NOTE;
+                var fix = it.cause() == Cause.SLOW_DISK ? "" : diagnosis.fix();
+                findings.add(new Diagnostic(
+                        level,
+                        it.describe(),
+                        fix,
+                        it.cause().id(),
+                        it.node().map(NodeSpec::name).orElse("")));
+            }
             return findings;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -12,32 +12,32 @@ import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.preflight.Diagnostic;
-import turtlelab.labctl.lab.status.LabDiagnosis;
+import turtlelab.labctl.lab.diagnosis.LabConditions;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.status.LabStatus;
-import turtlelab.labctl.lab.status.NodeReport;
 
 /** The part of a diagnosis that knows the injected faults. They come first, since any of them may explain the rest. */
 public record FaultDiagnosis(LiveLab lab, List<Fault> active) {
     private static final Set<FaultKind> PARTITIONS = Set.of(FaultKind.ISOLATE, FaultKind.PARTITION, FaultKind.HALVES);
 
     public LabDiagnosis diagnose(LabStatus status) {
-        var plain = LabDiagnosis.of(lab, status);
-        var findings = new ArrayList<>(plain.findings());
-        active.forEach(it -> findings.add(Diagnostic.note(it.describe(FaultStore.now()), "")));
-        if (findings.isEmpty() || status.reports().stream().anyMatch(NodeReport::isDisplaced)) {
-            return new LabDiagnosis(findings, plain.fix());
-        }
-        if (new CommandLog(lab.folder(), "incident").isEnabled()) {
-            return new LabDiagnosis(findings, ""); // the learner is to find the repair, and faults may be hidden
-        }
-        if (lab.faultDaemon().pace() != ClockSpeed.FULL && lab.faultDaemon().isRunning()) {
-            return new LabDiagnosis(findings, "time is slowed, so wait, or run `labctl time normal`");
-        }
-        // A fault whose healing has failed is no longer in effect, and waits for the other repairs.
-        boolean healsFirst = active.stream().anyMatch(it -> !it.hasHealError())
-                || plain.fix().isEmpty();
-        return new LabDiagnosis(findings, healsFirst ? "run `labctl fault heal --all`" : plain.fix());
+        // Healing replaces a node with damaged data, which takes a quorum.
+        boolean canHeal = active.stream()
+                .anyMatch(it ->
+                        !it.hasHealError() && (it.kind().effect() != FaultKind.Effect.DAMAGE || leavesQuorum(status)));
+        var conditions = new LabConditions(
+                active.stream().map(it -> it.describe(FaultStore.now())).toList(),
+                canHeal,
+                lab.faultDaemon().pace() != ClockSpeed.FULL && lab.faultDaemon().isRunning(),
+                new CommandLog(lab.folder(), "incident").isEnabled());
+        return LabDiagnosis.of(lab, status, conditions);
+    }
+
+    private static boolean leavesQuorum(LabStatus status) {
+        return status.members().stream()
+                        .filter(it -> it.isVoter() && status.runs(it))
+                        .count()
+                >= status.voters().quorum();
     }
 
     /** Whether lasting faults divide the nodes into groups without any link, so that not all can become healthy. */

@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -17,8 +21,10 @@ import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.MemberReport;
+import turtlelab.labctl.lab.status.NodeReport;
 
 /**
  * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum
@@ -27,6 +33,7 @@ import turtlelab.labctl.lab.status.MemberReport;
 record FaultPreflight(LiveLab lab, EffectiveFaults active) {
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(10);
 
     /** Only members get roles. Running voters without a fault come first. */
     TargetResolver resolver(FaultSpec spec) throws InterruptedException {
@@ -78,27 +85,70 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         var status = probe.probeRoles();
         var nodes = running(status).stream().map(lab.spec()::node).toList();
         var membership = probe.fetchMembership(status);
-        var running = membership.map(it -> it.runningVoters(nodes)).orElse(running(status));
+        var risk = findRisk(fault, membership, nodes);
+        if (risk.isPresent()) {
+            throw new QuorumAtRiskException(risk.get());
+        }
+        var names = running(status);
+        if (!status.hasLeader()
+                || with(fault).largestGroup(names) == active.largestGroup(names)
+                || lab.faultDaemon().pace() != ClockSpeed.FULL) {
+            return;
+        }
+        // A running node may be cut off by something that is no fault of the lab. One that was just healed gets time.
+        var untouched = nodes.stream()
+                .filter(it -> active.faults().stream().noneMatch(other -> other.touches(it.name())))
+                .toList();
+        var deadline = Deadline.in(REJOIN_TIMEOUT, lab.time());
+        while (true) {
+            var cutOff = InParallel.map(untouched, (NodeSpec it) -> probe.probe(it)).stream()
+                    .filter(NodeReport::isCutOff)
+                    .map(NodeReport::node)
+                    .toList();
+            risk = findRisk(
+                    fault,
+                    membership,
+                    nodes.stream().filter(it -> !cutOff.contains(it)).toList());
+            if (risk.isEmpty()) {
+                return;
+            }
+            if (deadline.isOver()) {
+                throw new QuorumAtRiskException(risk.get() + describeCauses(cutOff));
+            }
+            lab.time().pause(Duration.ofMillis(200));
+        }
+    }
+
+    private String describeCauses(List<NodeSpec> nodes) throws InterruptedException {
+        var listed = active.faults().stream().filter(it -> !it.hidden()).toList();
+        return new FaultDiagnosis(lab, listed)
+                .diagnose(new ClusterProbe(lab).probe()).findings().stream()
+                        .filter(it -> it.isProblem() && nodes.stream().anyMatch(it::concerns))
+                        .map(it -> " " + it.describe() + ".")
+                        .collect(Collectors.joining());
+    }
+
+    private EffectiveFaults with(Fault fault) {
+        return new EffectiveFaults(
+                Stream.concat(active.faults().stream(), Stream.of(fault)).toList(), active.now());
+    }
+
+    /** The warning for a fault that leaves these nodes without a quorum. */
+    private Optional<String> findRisk(Fault fault, Optional<LabMembership> membership, List<NodeSpec> nodes) {
+        var running = membership
+                .map(it -> it.runningVoters(nodes))
+                .orElse(nodes.stream().map(NodeSpec::name).toList());
         int voters = membership
                 .map(it -> it.voters().size())
                 .orElse(lab.spec().nodes().size());
         int quorum = Voters.quorum(voters);
-        int left = new EffectiveFaults(
-                        Stream.concat(active.faults().stream(), Stream.of(fault))
-                                .toList(),
-                        active.now())
-                .largestGroup(running);
+        int left = with(fault).largestGroup(running);
         boolean damages = fault.kind().effect() == FaultKind.Effect.DAMAGE;
-        if (left < quorum && (damages || active.largestGroup(running) >= quorum)) {
-            throw new QuorumAtRiskException(
-                    "%s would break the quorum: %d of %d voters would stay connected, and writes need %d.%s"
-                            .formatted(
-                                    fault.words(),
-                                    left,
-                                    voters,
-                                    quorum,
-                                    damages ? " Data may be lost permanently." : ""));
+        if (left >= quorum || (!damages && active.largestGroup(running) < quorum)) {
+            return Optional.empty();
         }
+        return Optional.of("%s would break the quorum: %d of %d voters would stay connected, and writes need %d.%s"
+                .formatted(fault.words(), left, voters, quorum, damages ? " Data may be lost permanently." : ""));
     }
 
     /** A throttled node is paused only part of the time. */

@@ -64,7 +64,7 @@ public sealed interface EndpointOwner {
             return new Launched(meanwhile.get());
         }
         var onData = listener.flatMap(
-                it -> it.processUsing(lab.driver().location(node).data().onHost()));
+                it -> it.processUsing(lab.placement(node).data().onHost()));
         if (onData.isPresent()) {
             return new StartedByHand(onData.get());
         }

@@ -100,11 +100,11 @@ public final class FaultDaemonProcess {
     /**
      * Records that a node is about to start; returns the environment that puts it behind the relay.
      */
-    Map<String, String> prepareLaunch(NodeSpec node, NodeConf conf, String address, Ports ports) {
+    Map<String, String> prepareLaunch(NodeSpec node, NodeConf conf, NodePlacement placement) {
         var wanted = relayMode().orElse(RelayMode.NONE);
-        var changes = wanted.changes(conf, address, ports);
-        // A node with hand-edited listen addresses is not relayed.
-        var relayMode = changes.size() == wanted.of(ports).size() ? wanted : RelayMode.NONE;
+        var changes = wanted.changes(conf, placement);
+        // A node that listens on all addresses, or on a host name, is not relayed.
+        var relayMode = changes.size() == wanted.of(placement).size() ? wanted : RelayMode.NONE;
         if (relayMode != relayModeOf(node)) {
             folder.save(RELAY_KEY + "." + node.name(), relayMode.name());
         }
@@ -120,12 +120,15 @@ public final class FaultDaemonProcess {
     }
 
     /** Whether the node's peers would be refused because the relay has not opened its port yet. */
-    public boolean isRelayPortClosed(NodeSpec node, String address, Ports ports) {
+    public boolean isRelayPortClosed(NodeSpec node, NodePlacement placement) {
         if (relayModeOf(node) == RelayMode.NONE) {
             return false;
         }
         try (var probe = new Socket()) {
-            probe.connect(new InetSocketAddress(address, ports.peer()), PROBE_TIMEOUT_MILLIS);
+            probe.connect(
+                    new InetSocketAddress(
+                            placement.peer().host(), placement.peer().port()),
+                    PROBE_TIMEOUT_MILLIS);
             return false;
         } catch (IOException e) { // a timeout is caused by a fault
             return e instanceof ConnectException;

@@ -138,6 +138,19 @@ public record LabEngine(LiveLab live) {
         }
     }
 
+    /** The error with which the node's etcd rejects its settings file. A start fails on it before anything is logged. */
+    public Optional<String> findRejection(NodeSpec node) {
+        try {
+            if (etcd(node).isPresent()
+                    && (!isEtcdOnMachines() || installation(node).isUploaded())) {
+                check(node, live.conf(node).settings());
+            }
+            return Optional.empty();
+        } catch (LabException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+
     private void check(NodeSpec node, Map<String, String> variables) {
         checkV2(node, variables);
         var etcd = etcd(node).orElseThrow();
@@ -180,10 +193,9 @@ public record LabEngine(LiveLab live) {
         }
         var conf = live.conf(node);
         var command = prepareLaunch(node, conf);
-        var address = live.driver().location(node).address();
+
         var environment = new HashMap<>(command.environment());
-        environment.putAll(live.faultDaemon()
-                .prepareLaunch(node, conf, address, live.spec().portsOf(node)));
+        environment.putAll(live.faultDaemon().prepareLaunch(node, conf, live.placement(node)));
         return JitSetting.apply(command.with(environment), live.folder(), false, System.getenv());
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
@@ -32,7 +33,6 @@ import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.NodeCertificates;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
@@ -151,29 +151,7 @@ public final class LiveLab {
     /** Writes the node's settings and marks it as provisioned; does nothing if it already is. */
     public void provision(NodeSpec node, BootstrapConfig bootstrap) {
         if (!isProvisioned(node)) {
-            writeConfig(node, bootstrap);
-        }
-    }
-
-    private void writeConfig(NodeSpec node, BootstrapConfig bootstrap) {
-        engine().install(node, ProgressReporter.silent());
-        var location = driver.location(node);
-        var shell = driver.shell(node);
-        shell.write(location.conf(), NodeConf.of(spec, driver, node, bootstrap).render());
-        secure(node);
-        shell.write(location.stamp(), spec.engine().id() + "\n");
-    }
-
-    /** Installs certificates on a provisioned node of a TLS lab, unless it has them. */
-    public void secure(NodeSpec node) {
-        if (spec.tls()) {
-            var conf = conf(node);
-            if (!conf.isSecured()) {
-                driver.shell(node)
-                        .write(
-                                driver.location(node).conf(),
-                                conf.secured(certificates(node).install()).render());
-            }
+            settings(node).provision(bootstrap, List.of());
         }
     }
 
@@ -182,7 +160,8 @@ public final class LiveLab {
     }
 
     public NodeCertificates certificates(NodeSpec node) {
-        return new NodeCertificates(labCa, driver, node);
+        return new NodeCertificates(
+                labCa, driver, node, placement(node).client().host());
     }
 
     /** The certificate and trust settings of one of the lab's clients. */
@@ -225,7 +204,7 @@ public final class LiveLab {
         var before = spec.settings().variables(node.name());
         var then = now.reconfigured(before, settings.variables(node.name()));
         if (!then.equals(now)) {
-            driver.shell(node).write(driver.location(node).conf(), then.render());
+            settings(node).write(then);
         }
     }
 
@@ -242,14 +221,15 @@ public final class LiveLab {
 
     /**
      * Adds a node that joins a cluster which already knows it as a member, and makes it ready to
-     * start. Settings that the node had before do not matter.
+     * start. Of its earlier settings, it keeps only those that have moved it.
      *
      * @param cluster {@code name=peerURL} of all members, the new one among them
      */
     public void createJoining(NodeSpec node, String cluster) {
         register(node);
         create(List.of(node), _ -> {});
-        writeConfig(node, BootstrapConfig.joining(cluster));
+        settings(node)
+                .provision(BootstrapConfig.joining(cluster), settings(node).readMoves());
     }
 
     private synchronized void register(NodeSpec node) {
@@ -272,8 +252,16 @@ public final class LiveLab {
 
     /** Whether the node has the data of a member. */
     public boolean hasWal(NodeSpec node) {
-        var wal = driver.location(node).data().resolve("member/wal").toString();
-        return driver.shell(node).run(ShellCommand.of("test", "-e", wal)).succeeded();
+        return NodeData.of(this, node).hasWal();
+    }
+
+    public NodeSettings settings(NodeSpec node) {
+        return new NodeSettings(this, node);
+    }
+
+    /** The node's addresses and directories, which follow its settings file. */
+    public NodePlacement placement(NodeSpec node) {
+        return settings(node).placement();
     }
 
     /** Reads the node's settings file. */
@@ -285,14 +273,14 @@ public final class LiveLab {
     /** Starts the node's daemon on its existing data, unless it is running. */
     public void launch(NodeSpec node) {
         if (hasLocalFiles(node)) {
-            var refusal =
-                    spec.engine().dataDirError(driver.location(node).data().onHost());
+            var refusal = spec.engine().dataDirError(placement(node).data().onHost());
             if (refusal.isPresent()) {
                 throw LabException.refused(refusal.get());
             }
             LabRelocation.updatePaths(driver.location(node).conf().onHost(), folder.path());
             launches.put(node, LogOffset.atEndOf(driver.location(node).log().onHost()));
         }
+        settings(node).recordLaunch();
         driver.launch(node, engine().prepareLaunch(node));
         faultDaemon().wake();
     }
@@ -333,7 +321,9 @@ public final class LiveLab {
             throw LabException.refused(node.name() + " is running: stop it first");
         }
         var location = driver.location(node);
-        var files = Stream.of(location.data(), location.conf(), location.stamp());
+        var data = NodeData.of(this, node);
+        data.delete();
+        var files = Stream.of(location.data(), data.oldCopy(), location.conf(), location.stamp());
         var args = Stream.concat(Stream.of("rm", "-rf"), files.map(NodePath::toString))
                 .toList();
         driver.shell(node).expect(ShellCommand.of(args));
@@ -341,12 +331,18 @@ public final class LiveLab {
 
     /** The node's advertised peer and client URLs. */
     public NodeUrls urls(NodeSpec node) {
-        return NodeUrls.of(spec, driver, node);
+        return NodeUrls.of(spec, placement(node));
     }
 
     /** The URL at which clients on this machine reach the node. */
     public String endpoint(NodeSpec node) {
-        return spec.url(driver.endpoint(node, spec.portsOf(node).client()));
+        return endpoint(node, placement(node).client());
+    }
+
+    /** The URL at which this machine reaches an address of the node. */
+    public String endpoint(NodeSpec node, UrlAuthority address) {
+        boolean isPlanned = address.host().equals(driver.location(node).address());
+        return spec.url(isPlanned ? driver.endpoint(node, address.port()) : address.hostPort());
     }
 
     /** Translates a member's advertised URL to the one reachable from this host. */

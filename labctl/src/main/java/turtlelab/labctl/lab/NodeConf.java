@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +20,16 @@ import turtlelab.drivers.api.NodeSpec;
  */
 public record NodeConf(Map<String, String> settings) {
 
-    private static final Pattern LINE = Pattern.compile("([A-Z0-9_]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\"]*))");
+    public static final String DATA_DIR = "ETCD_DATA_DIR";
+    public static final String WAL_DIR = "ETCD_WAL_DIR";
+    public static final String LISTEN_PEER_URLS = "ETCD_LISTEN_PEER_URLS";
+    public static final String LISTEN_CLIENT_URLS = "ETCD_LISTEN_CLIENT_URLS";
+    public static final List<String> DIRECTORIES = List.of(DATA_DIR, WAL_DIR);
+    public static final List<String> PEER_URLS = List.of(LISTEN_PEER_URLS, "ETCD_INITIAL_ADVERTISE_PEER_URLS");
+    public static final List<String> CLIENT_URLS = List.of(LISTEN_CLIENT_URLS, "ETCD_ADVERTISE_CLIENT_URLS");
+
+    private static final Pattern LINE = Pattern.compile(
+            "(?:export\\s+)?([A-Z0-9_]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|([^\"]*?))(?:\\s+#.*)?");
     private static final Pattern SPECIAL = Pattern.compile("[\"\\\\$`]");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\$`])");
 
@@ -35,12 +46,11 @@ public record NodeConf(Map<String, String> settings) {
         var clientHosts = Stream.concat(peerHosts.stream(), place.alsoListensOn().stream())
                 .toList();
         var settings = new LinkedHashMap<String, String>();
-        settings.put("ETCD_DATA_DIR", place.data().toString());
+        settings.put(DATA_DIR, place.data().toString());
         settings.put(
-                "ETCD_LISTEN_PEER_URLS",
-                listenUrls(lab, peerHosts, lab.portsOf(node).peer()));
+                LISTEN_PEER_URLS, listenUrls(lab, peerHosts, lab.portsOf(node).peer()));
         settings.put(
-                "ETCD_LISTEN_CLIENT_URLS",
+                LISTEN_CLIENT_URLS,
                 listenUrls(lab, clientHosts, lab.portsOf(node).client()));
         settings.put("ETCD_NAME", node.name());
         settings.put("ETCD_INITIAL_ADVERTISE_PEER_URLS", urls.peer());
@@ -71,7 +81,9 @@ public record NodeConf(Map<String, String> settings) {
 
     private static String value(Matcher line) {
         var quoted = line.group(2);
-        return quoted == null ? line.group(3) : ESCAPED.matcher(quoted).replaceAll("$1");
+        return quoted == null
+                ? Objects.requireNonNullElse(line.group(3), line.group(4))
+                : ESCAPED.matcher(quoted).replaceAll("$1");
     }
 
     /**
@@ -110,6 +122,22 @@ public record NodeConf(Map<String, String> settings) {
                 ? value.replace("http://", "https://")
                 : value);
         changed.putAll(files);
+        return new NodeConf(changed);
+    }
+
+    /** The value of a variable. Both engines ignore an empty one. */
+    public Optional<String> get(String variable) {
+        return Optional.ofNullable(settings.get(variable)).filter(it -> !it.isEmpty());
+    }
+
+    boolean hasUrl(String variable, String url) {
+        return List.of(get(variable).orElse("").split(",", -1)).contains(url);
+    }
+
+    /** A copy with this variable set or removed. */
+    public NodeConf with(String variable, Optional<String> value) {
+        var changed = new LinkedHashMap<>(settings);
+        value.ifPresentOrElse(it -> changed.put(variable, it), () -> changed.remove(variable));
         return new NodeConf(changed);
     }
 

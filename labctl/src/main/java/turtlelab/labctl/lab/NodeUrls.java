@@ -7,12 +7,14 @@ import turtlelab.drivers.api.NodeSpec;
 /** The advertised client and peer URLs of a node. */
 public record NodeUrls(String client, String peer) {
 
-    /** The URLs of a node of this lab on this driver. */
+    /** The URLs that the lab plans for a node on this driver. */
     public static NodeUrls of(LabSpec lab, Driver driver, NodeSpec node) {
-        var address = driver.location(node).address();
+        return of(lab, NodePlacement.planned(driver.location(node), lab.portsOf(node)));
+    }
+
+    static NodeUrls of(LabSpec lab, NodePlacement placement) {
         return new NodeUrls(
-                lab.url(address + ":" + lab.portsOf(node).client()),
-                lab.url(address + ":" + lab.portsOf(node).peer()));
+                lab.url(placement.client().hostPort()), lab.url(placement.peer().hostPort()));
     }
 
     /**

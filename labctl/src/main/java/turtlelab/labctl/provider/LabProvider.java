@@ -19,25 +19,29 @@ import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RecoverySource;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.AddNodeAction;
 import turtlelab.labctl.lab.action.DataSwapAction;
 import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.ForceNewCluster;
 import turtlelab.labctl.lab.action.HealthWaiter;
+import turtlelab.labctl.lab.action.RecoverAction;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.lab.action.UpgradeAction;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabDiagnosis;
+import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -104,7 +108,7 @@ public final class LabProvider {
         boolean isFutile = new FaultDiagnosis(lab, listed).dividesNodes() && timeout.compareTo(DIVIDED_TIMEOUT) > 0;
         try {
             new UpAction(lab, progress, isFutile ? DIVIDED_TIMEOUT : timeout).run(relay);
-        } catch (HealthWaiter.TimeoutException e) {
+        } catch (HealthWaiter.NotHealthyException e) {
             throw explain(e);
         }
         requireOneCluster();
@@ -114,7 +118,7 @@ public final class LabProvider {
     public void start(List<NodeSpec> nodes) throws InterruptedException {
         try {
             startNodes(nodes);
-        } catch (HealthWaiter.TimeoutException e) {
+        } catch (HealthWaiter.NotHealthyException e) {
             throw explain(e);
         }
         requireOneCluster();
@@ -143,9 +147,16 @@ public final class LabProvider {
                 .run(name);
     }
 
-    /** Deletes the data of these nodes, and makes them new members of the cluster. */
+    /** Moves the data of these nodes aside, and makes them new members of the cluster. */
     public void replace(List<NodeSpec> nodes) throws InterruptedException {
         new ReplaceAction(lab, progress, timeout).run(nodes);
+    }
+
+    /** Makes the lab's nodes a new cluster with this data, and moves their old data aside. */
+    public void recover(RecoverySource source) throws InterruptedException {
+        new RecoverAction(lab, progress, timeout).run(source);
+        start(lab.spec().nodes());
+        faults.heal(it -> it.kind().effect() == FaultKind.Effect.DAMAGE); // only ends them: their nodes are healthy
     }
 
     /** Gives one stopped node a copy of a restored data dir, and keeps its old data. */
@@ -243,8 +254,9 @@ public final class LabProvider {
         for (var node : lab.spec().nodes()) {
             if (lab.hasLocalFiles(node) && EndpointOwner.of(lab, node) instanceof EndpointOwner.Foreign(var address)) {
                 var port = new PortCheck(node.name(), address.getHostString(), address.getPort()).check("");
-                throw LabException.refused(new LabDiagnosis(List.of(port), port.fix())
-                        .explain("nothing was sent, since another program answers at an address of this lab"));
+                throw LabException.refused(
+                        "nothing was sent, since another program answers at an address of this lab:%n  %s%nfix: %s"
+                                .formatted(port.what(), port.fix().isEmpty() ? "free it" : port.fix()));
             }
         }
     }
@@ -269,7 +281,7 @@ public final class LabProvider {
 
     /** The error that ended a stopped node; empty if a signal did. */
     public Optional<String> readExitError(NodeSpec node) {
-        return probe.readExitError(node);
+        return probe.readExitError(node).map(ExitError::message);
     }
 
     /** Ends the node's process with SIGKILL. */
@@ -320,10 +332,11 @@ public final class LabProvider {
         LabDiagnosis.requireOneCluster(lab, probe.probeRoles());
     }
 
-    private LabException explain(HealthWaiter.TimeoutException failure) throws InterruptedException {
+    private LabException explain(HealthWaiter.NotHealthyException failure) throws InterruptedException {
         return new LabException(
                 failure.kind(),
-                diagnose(probe.probe()).explain(failure.getMessage() + System.lineSeparator() + "The state of the lab"),
+                diagnose(probe.settle())
+                        .explain(failure.getMessage() + System.lineSeparator() + "The state of the lab"),
                 failure);
     }
 }

@@ -16,7 +16,7 @@ import turtlelab.labctl.lab.LiveLab;
 interface InspectorConnection extends Closeable {
 
     static InspectorConnection open(LiveLab lab, NodeSpec node) throws IOException {
-        var data = lab.driver().location(node).data();
+        var data = lab.placement(node).data();
         return lab.driver() instanceof MachineDriver machines
                 ? new SshInspectorConnection(machines.shell(node), data)
                 : new Local(new LabSocket(data.onHost()).connect());

@@ -24,7 +24,7 @@ public record RuleSwitch(LiveLab lab) {
     public void prepare() {
         try {
             for (var node : lab.spec().nodes()) {
-                new ChallengeData(lab.driver().location(node).data().onHost()).mark();
+                new ChallengeData(lab.placement(node).data().onHost()).mark();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -50,7 +50,7 @@ public record RuleSwitch(LiveLab lab) {
 
     private void send(NodeSpec node, SafetyRule rule) {
         try {
-            new LabSocket(lab.driver().location(node).data().onHost()).send(ChallengeData.RULE_OFF + rule);
+            new LabSocket(lab.placement(node).data().onHost()).send(ChallengeData.RULE_OFF + rule);
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,

@@ -134,7 +134,7 @@ class NodeClientTest {
         stubEtcd35(statusError);
         stub("/v3/kv/range", readStatus, "{\"message\":\"%s\"}".formatted(readError));
 
-        assertThat(client.healthError().orThrow())
+        assertThat(client.healthError().orThrow().map(HealthProblem::text).orElse(""))
                 .isEqualTo(problem.isEmpty() ? "" : "it says it is not healthy: " + problem);
         assertThat(client.healthErrorIgnoringSpace().orThrow().isEmpty()).isEqualTo(problem.matches("|.*NOSPACE"));
     }

@@ -1,6 +1,7 @@
 package turtlelab.node.storage;
 
 import java.io.IOException;
+import turtlelab.common.base.ExitMarker;
 
 /** Thrown when a state file cannot be used. The message names the file, the reason and the fix. */
 public final class StorageException extends IOException {
@@ -20,7 +21,7 @@ public final class StorageException extends IOException {
                         + file
                         + " is damaged ("
                         + reason
-                        + "); remove this member from the cluster, move its data directory away and add it again"
+                        + "); remove this member from the cluster, " + ExitMarker.DAMAGED_DATA
                         + " (in a lab: `labctl replace NAME`): it will fetch the state from the others",
                 cause);
     }

@@ -28,7 +28,7 @@ public record LabRelocation(Path original, Path current) {
             return nodes.map(node -> node.resolve(SETTINGS))
                     .filter(Files::isRegularFile)
                     .sorted()
-                    .flatMap(conf -> of(conf, current).stream())
+                    .flatMap(conf -> of(read(conf), current).stream())
                     .findFirst();
         } catch (NoSuchFileException | NotDirectoryException _) { // no node exists yet
             return Optional.empty();
@@ -37,8 +37,8 @@ public record LabRelocation(Path original, Path current) {
         }
     }
 
-    private static Optional<LabRelocation> of(Path conf, Path current) {
-        var data = DATA.matcher(read(conf));
+    private static Optional<LabRelocation> of(String conf, Path current) {
+        var data = DATA.matcher(conf);
         return data.find() ? ofData(Path.of(data.group(1)), current) : Optional.empty();
     }
 
@@ -73,11 +73,18 @@ public record LabRelocation(Path original, Path current) {
     /** Rewrites the paths in a node's configuration to the current state directory. */
     public static void updatePaths(Path conf, Path current) {
         if (Files.isRegularFile(conf)) {
-            of(conf, current).ifPresent(it -> it.updatePaths(conf));
+            var text = read(conf);
+            var updated = relocate(text, current);
+            if (!updated.equals(text)) {
+                AtomicFile.write(conf, updated);
+            }
         }
     }
 
-    private void updatePaths(Path conf) {
-        AtomicFile.write(conf, read(conf).replace(original + "/", current + "/"));
+    /** The text of a node's configuration with the paths of the current state directory. */
+    public static String relocate(String conf, Path current) {
+        return of(conf, current)
+                .map(it -> conf.replace(it.original + "/", current + "/"))
+                .orElse(conf);
     }
 }

@@ -29,7 +29,7 @@ import turtlelab.drivers.exec.ShellOutput;
 public record SshShell(String machine, Supplier<List<String>> sshArgs) implements Shell {
 
     private static final Shell HOST = new LocalShell(Duration.ofMinutes(2));
-    private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(1);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofHours(1);
     private static final int SSH_FAILED = 255;
     private static final int LAST_LINES = 3;
 
@@ -72,9 +72,18 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
     /** Runs the command with a file of this host as its standard input. */
     public void upload(Path file, ShellCommand reader) {
         var output = checkConnected(
-                new LocalShell(UPLOAD_TIMEOUT).run(remote(reader), it -> it.redirectInput(file.toFile())));
+                new LocalShell(TRANSFER_TIMEOUT).run(remote(reader), it -> it.redirectInput(file.toFile())));
         if (!output.succeeded()) {
             throw new CommandFailedException(reader, output);
+        }
+    }
+
+    /** Runs the command with a file of this host as its standard output. */
+    public void download(ShellCommand writer, Path file) {
+        var output = checkConnected(
+                new LocalShell(TRANSFER_TIMEOUT).run(remote(writer), it -> it.redirectOutput(file.toFile())));
+        if (!output.succeeded()) {
+            throw new CommandFailedException(writer, output);
         }
     }
 

@@ -111,9 +111,12 @@ final class FaultAddCommand implements Callable<Integer> {
         var streams = options.session().streams();
         streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : fault.describe(fault.since()));
         if (fault.kind().effect() == FaultKind.Effect.DAMAGE && !json) {
-            streams.err()
-                    .println("The data of %s is lost. Healing copies that of the other members."
-                            .formatted(String.join(", ", fault.nodes())));
+            boolean hasOthers =
+                    2 * fault.nodes().size() < options.existing().spec().nodes().size();
+            var next = hasOthers
+                    ? "is lost. Healing copies that of the other members"
+                    : "is damaged, and too few members are left to heal it. `labctl status` names the recovery";
+            streams.err().printf("The data of %s %s.%n", String.join(", ", fault.nodes()), next);
         }
         if (fault.kind().effect() == FaultKind.Effect.DNS) {
             streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");

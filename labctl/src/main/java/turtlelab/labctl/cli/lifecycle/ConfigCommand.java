@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.common.text.Printable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -16,6 +17,8 @@ import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.lab.NodeSettings;
+import turtlelab.labctl.lab.SettingEdit;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.setting.SettingsFormatter;
 
@@ -28,6 +31,7 @@ import turtlelab.labctl.setting.SettingsFormatter;
             "%nExamples:",
             "  labctl config",
             "  labctl config turtle1",
+            "  labctl config turtle1 --reset heartbeat-interval",
             "  labctl config turtle1 --format yaml >turtle1.yaml"
         })
 public final class ConfigCommand implements Callable<Integer> {
@@ -47,6 +51,13 @@ public final class ConfigCommand implements Callable<Integer> {
             description = "Print the settings as yaml, env or flags, for starting turtled or etcd by hand.")
     private @Nullable Format format;
 
+    @Option(
+            names = "--reset",
+            split = ",",
+            paramLabel = "FLAG",
+            description = "Undo an edit of the file: give this flag the lab's value again, from the next start.")
+    private List<String> reset = List.of();
+
     /** The three ways in which etcd takes its settings. */
     enum Format {
         YAML,
@@ -56,17 +67,40 @@ public final class ConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var existing = options.find();
+        var existing = reset.isEmpty() ? options.find() : Optional.of(options.existing());
         var lab = existing.orElseGet(() -> options.planned(count.value()));
         var nodes = names.isEmpty()
                 ? lab.spec().nodes()
                 : names.stream().map(lab.spec()::node).distinct().toList();
+        if (!reset.isEmpty()) {
+            nodes.forEach(it -> reset(lab.settings(it)));
+            return ExitCodes.OK;
+        }
         var out = options.session().streams().out();
         for (var node : nodes) {
             out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
             out.print(text(lab.engine(), conf(lab, node, existing)));
         }
         return ExitCodes.OK;
+    }
+
+    private void reset(NodeSettings settings) {
+        var flags = reset.stream().map(SettingEdit::flagOf).toList();
+        var edits = settings.readEdits().stream()
+                .filter(it -> flags.contains(it.flag()))
+                .toList();
+        settings.reset(edits);
+        for (var flag : flags) {
+            boolean wasEdited = edits.stream().anyMatch(it -> it.flag().equals(flag));
+            options.session()
+                    .streams()
+                    .out()
+                    .printf(
+                            "%s: %s %s%n",
+                            settings.node().name(),
+                            Printable.line(flag),
+                            wasEdited ? "has the lab's value again, from the next start" : "was not edited");
+        }
     }
 
     private String text(LabEngine engine, NodeConf conf) {

@@ -1,5 +1,6 @@
 package turtlelab.labctl.cli.lifecycle;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,9 +120,19 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** A finding in JSON. */
-    private record FindingJson(String level, String what, String cure) {
+    private record FindingJson(
+            String level,
+            String what,
+            String cure,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String cause,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String node) {
         static FindingJson of(Diagnostic diagnostic) {
-            return new FindingJson(diagnostic.level().toString(), diagnostic.what(), diagnostic.fix());
+            return new FindingJson(
+                    diagnostic.level().toString(),
+                    diagnostic.what(),
+                    diagnostic.fix(),
+                    diagnostic.cause(),
+                    diagnostic.node());
         }
     }
 

@@ -59,7 +59,7 @@ public final class ExecCommand implements Callable<Integer> {
         return Map.of(
                 "ETCDCTL_ENDPOINTS", lab.urls(node).client(),
                 "LAB_NODE", node.name(),
-                "LAB_ADDRESS", lab.driver().location(node).address(),
+                "LAB_ADDRESS", lab.placement(node).peer().host(),
                 "LAB_ENDPOINTS", clientUrls(lab));
     }
 }

@@ -18,8 +18,8 @@ import turtlelab.labctl.render.ExitCodes;
         name = "replace",
         header = "Replace a member with corrupt or lost data: remove, wipe, add, start.",
         description = "Use this for a member that is corrupt, has lost its disk or no longer starts."
-                + " Its data is wiped, and it rejoins as a learner until it has caught up with the"
-                + " others. Refuses when that could cause quorum loss.",
+                + " Its data is moved aside, and it rejoins as a learner until it has caught up with the"
+                + " others. Refuses when that could cause quorum loss, or when the node could not rejoin.",
         footer = {"%nExample:", "  labctl replace turtle3"})
 public final class ReplaceCommand implements Callable<Integer> {
 

@@ -3,15 +3,18 @@ package turtlelab.labctl.cli.lifecycle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RecoverySource;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
@@ -28,6 +31,7 @@ import turtlelab.labctl.render.ProgressReporter;
             "%nExamples:",
             "  labctl restart",
             "  labctl restart turtle1",
+            "  labctl restart --from backup.db",
             "  labctl restart --set quota-backend-bytes=1G",
             "  labctl restart --engine etcd@3.6"
         })
@@ -44,6 +48,18 @@ public final class RestartCommand extends NodeLifecycleCommand {
             description = "Change the version even if etcd does not support that upgrade or downgrade.")
     private boolean force;
 
+    @Option(
+            names = "--from",
+            paramLabel = "NODE|FILE",
+            description = "Restart all nodes as a new cluster, with a copy of this node's database or with a snapshot."
+                    + " Their old data is moved aside.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--empty",
+            description = "Restart all nodes as a new cluster without keys. Their old data is moved aside.")
+    private boolean empty;
+
     public RestartCommand() {
         super("`labctl up` starts what does not run, `labctl status` shows it.");
     }
@@ -56,6 +72,10 @@ public final class RestartCommand extends NodeLifecycleCommand {
 
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
+        if (from != null || empty) {
+            new LabProvider(lab, progress, limit).recover(source(lab.spec(), nodes));
+            return;
+        }
         new LabPreflight(lab).checkIdle(nodes); // never stop a node that could not start again
         var wanted = binary.applyTo(set.withSettings(lab.spec(), nodes), nodes, session());
         var provider = new LabProvider(lab, progress, limit);
@@ -78,5 +98,18 @@ public final class RestartCommand extends NodeLifecycleCommand {
         if (binary.isGiven()) {
             provider.awaitClusterVersion();
         }
+    }
+
+    private RecoverySource source(LabSpec lab, List<NodeSpec> nodes) {
+        if ((empty && from != null) || set.isGiven() || binary.isGiven() || !nodes.containsAll(lab.nodes())) {
+            throw OptionValues.invalid(
+                    "--from and --empty act on all nodes: give one of them, without nodes, --set or a version");
+        }
+        if (from == null) {
+            return new RecoverySource.Empty();
+        }
+        return lab.nodes().stream().anyMatch(it -> it.name().equals(from))
+                ? new RecoverySource.Database(lab.node(from))
+                : new RecoverySource.Snapshot(session().folder().resolve(from));
     }
 }

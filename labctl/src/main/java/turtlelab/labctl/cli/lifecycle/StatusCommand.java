@@ -67,11 +67,12 @@ public final class StatusCommand implements Callable<Integer> {
             out.println(StatusPrinter.json(lab, status, nodes));
             return;
         }
+        var diagnosis = StatusPrinter.diagnose(lab, status);
         if (watch && terminal.live()) {
             out.print(CLEAR);
         }
         new RuleSwitch(lab).find().ifPresent(it -> out.println(it.warning() + "\n"));
-        StatusPrinter.table(status, nodes, terminal).forEach(out::println);
+        StatusPrinter.table(status, diagnosis, nodes, terminal).forEach(out::println);
         out.print(StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status));
         new KubeControlPlane(lab).status().forEach(out::println);
         FaultPrinter.lines(lab).forEach(out::println);
@@ -79,7 +80,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (clockSpeed != ClockSpeed.FULL) {
             out.println(SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
         }
-        out.print(StatusPrinter.fix(lab, status));
+        out.print(StatusPrinter.fix(status, diagnosis));
         out.flush();
     }
 }

@@ -199,7 +199,7 @@ public final class UpCommand implements Callable<Integer> {
                         .flatMap(it -> it.problem().stream())
                         .map(it -> it + "\n")
                         .collect(Collectors.joining())
-                + StatusPrinter.fix(lab, status);
+                + StatusPrinter.fix(status, StatusPrinter.diagnose(lab, status));
         return """
         %s: %s %s %s, %s leads.
         endpoints: %s

@@ -3,6 +3,7 @@ package turtlelab.labctl.cli.membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,6 +15,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.quorum.QuorumCalculation;
 import turtlelab.labctl.quorum.QuorumWhatIf;
@@ -81,7 +83,7 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private QuorumVerdict judge(LiveLab lab) throws InterruptedException {
         var provider = LabProvider.of(lab);
-        var status = provider.probeRoles();
+        var status = provider.probe();
         if (!status.voters().hasQuorum()) {
             status = provider.examine(); // an election may be under way
         }
@@ -93,7 +95,17 @@ public final class WhatIfCommand implements Callable<Integer> {
                     status.split().get().cause() + ".",
                     provider.diagnose(status).fix());
         }
-        return verdict(new QuorumWhatIf(status), members(lab));
+        var verdict = verdict(new QuorumWhatIf(status), members(lab));
+        if (verdict instanceof QuorumVerdict.Refused(var sums, var fix)
+                && status.reports().stream().anyMatch(NodeReport::isCutOff)) {
+            var diagnosis = provider.diagnose(status);
+            var causes = diagnosis.findings().stream()
+                    .filter(it -> it.isProblem() && it.node().isPresent())
+                    .map(it -> " " + it.describe() + ".")
+                    .collect(Collectors.joining());
+            return new QuorumVerdict.Refused(sums + causes, diagnosis.plan().isEmpty() ? fix : diagnosis.fix());
+        }
+        return verdict;
     }
 
     private String named() {

@@ -17,6 +17,8 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.Cause;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -53,33 +55,37 @@ public final class StatusPrinter {
     private StatusPrinter() {}
 
     /** A row for each of these nodes and for each member that is no node, then what does not fit into a row. */
-    public static List<String> table(LabStatus probe, List<NodeSpec> nodes, Terminal terminal) {
+    public static List<String> table(LabStatus probe, LabDiagnosis diagnosis, List<NodeSpec> nodes, Terminal terminal) {
         var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
         var reports = nodes.stream().map(probe::report).toList();
-        reports.forEach(report -> table.row(cells(report)));
+        reports.forEach(report -> table.row(cells(report, probe)));
         if (nodes.size() == probe.reports().size()) {
             probe.otherMembers().forEach(member -> table.row(cells(member)));
         }
         var rows = table.lines(terminal.width());
         var lines = new ArrayList<>(terminal.colours() ? AnsiColours.paint(rows, HEALTH_COLOURS) : rows);
         probe.split().map(ClusterSplit::cause).or(probe::describeQuorum).ifPresent(lines::add);
-        reports.stream()
-                .filter(NodeReport::needsIntervention)
-                .forEach(it -> lines.add(it.node().name() + ": " + it.reason()));
-        probe.members().forEach(it -> it.problem().ifPresent(lines::add));
+        for (var finding : diagnosis.findings()) {
+            boolean isShown = finding.node().map(nodes::contains).orElse(true);
+            if (isShown
+                    && (finding.isProblem() || finding.cause() == Cause.REMOVED)
+                    && !lines.contains(finding.describe())) {
+                lines.add(finding.describe());
+            }
+        }
         return lines;
     }
 
-    /** The lines with the next step of the repair; empty if there is nothing to repair. */
-    public static String fix(LiveLab lab, LabStatus probe) {
-        if (probe.isHealthy()
-                && probe.members().stream().allMatch(it -> it.problem().isEmpty())) {
-            return "";
-        }
-        var fix = LabProvider.of(lab).diagnose(probe).fix();
+    /** The diagnosis of a snapshot that shows a flaw. Otherwise no more evidence is gathered. */
+    public static LabDiagnosis diagnose(LiveLab lab, LabStatus probe) {
+        return probe.isFlawless() ? LabDiagnosis.NONE : LabProvider.of(lab).diagnose(probe);
+    }
+
+    /** The lines with the next steps of the repair; empty if there is nothing to repair. */
+    public static String fix(LabStatus probe, LabDiagnosis diagnosis) {
         var full =
                 probe.reports().stream().anyMatch(NodeReport::isFull) ? "The database is full, so writes fail.\n" : "";
-        return fix.isEmpty() ? "" : full + "fix: " + fix + "\n";
+        return diagnosis.plan().isEmpty() ? "" : full + "fix: " + diagnosis.fix() + "\n";
     }
 
     /** A line with the lab's settings; empty if all are defaults. */
@@ -128,12 +134,14 @@ public final class StatusPrinter {
         return status.map(field).map(String::valueOf).orElse("-");
     }
 
-    private static String[] cells(NodeReport report) {
+    private static String[] cells(NodeReport report, LabStatus probe) {
         var status = report.status();
         var process = report.process();
         return new String[] {
             report.node().name(),
-            status.map(it -> Long.toHexString(it.memberId())).orElse("-"),
+            status.map(it -> Long.toHexString(it.memberId()))
+                    .or(() -> probe.member(report.node()).map(it -> it.member().hex()))
+                    .orElse("-"),
             report.role(),
             number(status, NodeStatus::term),
             number(status, NodeStatus::commitIndex),
@@ -150,12 +158,18 @@ public final class StatusPrinter {
         var faults = LabProvider.of(lab).activeFaults();
         var clockSpeed = lab.faultDaemon().pace();
         var settings = EffectiveSettings.of(lab, probe).byNode();
+        var diagnosis = diagnose(lab, probe);
         for (var node : shown) {
             var report = probe.report(node);
             var json = nodes.addObject();
             fill(json, lab, report, settings.getOrDefault(report.node().name(), Map.of()));
             json.put("voting", probe.member(node).filter(probe::isVoting).isPresent());
-            fillCluster(json.putObject("cluster"), probe);
+            probe.member(node)
+                    .filter(_ -> !json.has("id"))
+                    .ifPresent(it -> json.put("id", it.member().hex()));
+            var cluster = json.putObject("cluster");
+            fillCluster(cluster, probe);
+            fillDiagnosis(cluster, diagnosis);
             probe.split().ifPresent(it -> json.put("split", it.cause()));
             new RuleSwitch(lab).find().ifPresent(it -> json.put("ruleOff", it.toString()));
             if (clockSpeed != ClockSpeed.FULL) {
@@ -213,6 +227,21 @@ public final class StatusPrinter {
                     .put("name", other.member().name());
             member.put("role", other.role()).put("health", other.health().toString());
             other.member().peerUrls().forEach(member.putArray("peerUrls")::add);
+        }
+    }
+
+    private static void fillDiagnosis(ObjectNode json, LabDiagnosis diagnosis) {
+        var causes = json.putArray("causes");
+        for (var finding : diagnosis.findings()) {
+            var cause = causes.addObject().put("cause", finding.cause().id());
+            finding.node().ifPresent(it -> cause.put("node", it.name()));
+            cause.put("evidence", finding.evidence());
+        }
+        var plan = json.putArray("plan");
+        for (var step : diagnosis.plan()) {
+            var entry = plan.addObject().put("action", step.action().id());
+            step.command().forEach(entry.putArray("command")::add);
+            entry.put("text", step.describe()).put("loss", step.loss().id());
         }
     }
 }

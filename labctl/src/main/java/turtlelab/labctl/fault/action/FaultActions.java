@@ -1,13 +1,12 @@
 package turtlelab.labctl.fault.action;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.lab.action.ReplaceAction;
 
@@ -30,24 +29,21 @@ public final class FaultActions {
     public static final FaultAction WIPE = (lab, nodes, _) -> {
         kill(lab, nodes);
         for (var node : nodes) {
-            lab.driver()
-                    .shell(node)
-                    .expect(ShellCommand.of(
-                            "rm", "-rf", data(lab, node).resolve("member").toString()));
+            NodeData.of(lab, node).delete();
         }
     };
 
     public static final FaultAction CORRUPT_WAL = (lab, nodes, _) -> {
         kill(lab, nodes);
         for (var node : nodes) {
-            new WalCorruptor(data(lab, node)).flipByte();
+            new WalCorruptor(NodeData.of(lab, node).wal().onHost()).flipByte();
         }
     };
 
     public static final FaultAction TRUNCATE_WAL = (lab, nodes, _) -> {
         kill(lab, nodes);
         for (var node : nodes) {
-            new WalCorruptor(data(lab, node)).cutTail();
+            new WalCorruptor(NodeData.of(lab, node).wal().onHost()).cutTail();
         }
     };
 
@@ -77,9 +73,5 @@ public final class FaultActions {
             new NodeControlClient(lab, node).send(LabSocket.POWER_LOSS);
             lab.signal(node, Signal.KILL);
         }
-    }
-
-    private static Path data(LiveLab lab, NodeSpec node) {
-        return lab.driver().location(node).data().onHost();
     }
 }

@@ -12,7 +12,7 @@ import turtlelab.labctl.lab.LiveLab;
 public record NodeControlClient(LiveLab lab, NodeSpec node) {
     /** Returns when the node has carried out the request; throws {@link LabException} otherwise. */
     public void send(String request) {
-        var data = lab.driver().location(node).data();
+        var data = lab.placement(node).data();
         try {
             if (lab.hasLocalFiles(node)) {
                 new LabSocket(data.onHost()).send(request);

@@ -11,7 +11,7 @@ import java.util.Comparator;
  * A tool that corrupts the newest WAL segment of a stopped node. Both engines pad it with zeros
  * after the last record.
  */
-record WalCorruptor(Path data) {
+record WalCorruptor(Path folder) {
 
     private static final int TAIL = 16;
     private static final int BLOCK = 1 << 16;
@@ -36,7 +36,7 @@ record WalCorruptor(Path data) {
     }
 
     private RandomAccessFile newest() throws IOException {
-        var folder = data.resolve("member/wal");
+
         try (var files = Files.list(folder)) {
             var file = files.filter(it -> it.toString().endsWith(".wal")).max(Comparator.naturalOrder());
             return new RandomAccessFile(

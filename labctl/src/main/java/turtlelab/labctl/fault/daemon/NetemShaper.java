@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeProcess;
@@ -14,8 +15,8 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.LinkFaults;
 import turtlelab.labctl.fault.relay.RelayLink;
-import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodePlacement;
 
 /**
  * Injects latency on machines: a netem queue for each delayed link, at the sender. Other traffic,
@@ -53,18 +54,28 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
     @Override
     public Optional<List<String>> desired(LiveLab lab, NodeSpec node, EffectiveFaults effective) {
         return hasNetem(lab)
-                ? Optional.of(commands(lab.spec(), node, effective.linkFaults()))
+                ? Optional.of(commands(lab.spec().nodes(), lab::placement, node, effective.linkFaults()))
                         .filter(it -> !it.isEmpty())
                 : Optional.empty();
     }
 
     /** The lines for {@code tc -batch}; none when no link of this node is delayed. */
-    static List<String> commands(LabSpec lab, NodeSpec node, Map<RelayLink, LinkFaults> links) {
+    static List<String> commands(
+            List<NodeSpec> nodes,
+            Function<NodeSpec, NodePlacement> placements,
+            NodeSpec node,
+            Map<RelayLink, LinkFaults> links) {
         var commands = new ArrayList<String>();
-        for (var peer : lab.nodes()) {
+        for (var peer : nodes) {
             var matches = Stream.of("sport", "dport")
                     .map(end -> "match ip dst %s/32 match ip %s %d 0xffff"
-                            .formatted(peer.vm(), end, lab.ports().peer()));
+                            .formatted(
+                                    placements.apply(peer).peer().host(),
+                                    end,
+                                    placements
+                                            .apply(end.equals("dport") ? peer : node)
+                                            .peer()
+                                            .port()));
             addQueue(
                     commands,
                     links.getOrDefault(new RelayLink(node.name(), peer.name()), LinkFaults.NONE),
@@ -77,7 +88,8 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
         addQueue(
                 commands,
                 roundTrip,
-                List.of("match ip sport %d 0xffff".formatted(lab.ports().client())));
+                List.of("match ip sport %d 0xffff"
+                        .formatted(placements.apply(node).client().port())));
         if (!commands.isEmpty()) {
             commands.addFirst("qdisc replace dev $device root handle 7e: htb");
         }

@@ -3,6 +3,7 @@ package turtlelab.labctl.fault.daemon;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -13,8 +14,8 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.LinkFaults;
 import turtlelab.labctl.fault.relay.RelayLink;
-import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodePlacement;
 
 /** An injector of partitions and packet loss: one nftables table per node, replaced as a whole. */
 final class NftablesFirewall implements NodeUpdater.Injector<String> {
@@ -32,24 +33,34 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
         var faults = effective.linkFaults();
         return faults.isEmpty() || !new SupportedFaults(lab).hasFirewall()
                 ? Optional.empty()
-                : table(lab.spec(), node, faults);
+                : table(lab.spec().nodes(), lab::placement, node, faults);
     }
 
     /** Peer packets are dropped at the receiver, so that the sender gets no error. */
-    static Optional<String> table(LabSpec lab, NodeSpec node, Map<RelayLink, LinkFaults> faults) {
+    static Optional<String> table(
+            List<NodeSpec> nodes,
+            Function<NodeSpec, NodePlacement> placements,
+            NodeSpec node,
+            Map<RelayLink, LinkFaults> faults) {
         var in = new StringBuilder();
-        for (var peer : lab.nodes()) {
+        for (var peer : nodes) {
             for (var end : List.of("sport", "dport")) {
                 in.append(rule(
                         "ip saddr %s tcp %s %d"
-                                .formatted(peer.vm(), end, lab.ports().peer()),
+                                .formatted(
+                                        placements.apply(peer).peer().host(),
+                                        end,
+                                        placements
+                                                .apply(end.equals("sport") ? peer : node)
+                                                .peer()
+                                                .port()),
                         new RelayLink(peer.name(), node.name()),
                         faults));
             }
         }
         var clients = new RelayLink(RelayLink.CLIENTS, node.name());
-        in.append(rule("tcp dport " + lab.ports().client(), clients, faults));
-        var out = rule("tcp sport " + lab.ports().client(), clients.reversed(), faults);
+        in.append(rule("tcp dport " + placements.apply(node).client().port(), clients, faults));
+        var out = rule("tcp sport " + placements.apply(node).client().port(), clients.reversed(), faults);
         return in.isEmpty() && out.isEmpty()
                 ? Optional.empty()
                 : Optional.of("%s { %s %s }".formatted(TABLE, chain("input", in.toString()), chain("output", out)));

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.UrlAuthority;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.ClientEndpoints;
@@ -39,7 +40,7 @@ final class RelayManager {
     private final ResetSchedule resets = new ResetSchedule();
     private Set<RelayLink> dropped = Set.of();
 
-    private record RelayKey(NodeSpec node, long pid, int port) {}
+    private record RelayKey(NodeSpec node, long pid, UrlAuthority address) {}
 
     RelayManager(NodeProcessCache processes, MessageHoldQueue holdQueue) {
         this.holdQueue = holdQueue;
@@ -57,8 +58,8 @@ final class RelayManager {
             }
         }
         starting.remove(node);
-        for (int port : lab.faultDaemon().relayModeOf(node).of(lab.spec().portsOf(node))) {
-            var key = new RelayKey(node, pid(node), port);
+        for (var address : lab.faultDaemon().relayModeOf(node).of(lab.placement(node))) {
+            var key = new RelayKey(node, pid(node), address);
             if (key.pid() != 0 && !open.containsKey(key)) {
                 open(lab, key);
             }
@@ -75,9 +76,10 @@ final class RelayManager {
     }
 
     private void open(LiveLab lab, RelayKey key) throws IOException {
-        var host = lab.driver().location(key.node()).address();
-        var front = new InetSocketAddress(host, key.port());
-        var upstream = new InetSocketAddress(host, RelayMode.backendPort(key.port()));
+        var host = key.address().host();
+        var front = new InetSocketAddress(host, key.address().port());
+        var upstream =
+                new InetSocketAddress(host, RelayMode.backendPort(key.address().port()));
         if (!ClientEndpoints.listens(upstream)) {
             starting.add(key.node());
             return;
@@ -89,11 +91,11 @@ final class RelayManager {
             socket.close();
             throw new IOException(
                     "the relay cannot listen on %s:%d (%s): see `labctl doctor`"
-                            .formatted(host, key.port(), IoErrors.describe(e)),
+                            .formatted(host, key.address().port(), IoErrors.describe(e)),
                     e);
         }
-        Function<InetSocketAddress, String> caller = key.port()
-                        == lab.spec().portsOf(key.node()).client()
+        Function<InetSocketAddress, String> caller = key.address()
+                        .equals(lab.placement(key.node()).client())
                 ? _ -> RelayLink.CLIENTS
                 : from -> processes.ownerOf(from, front).map(NodeSpec::name).orElse(UNKNOWN_PEER);
         open.put(

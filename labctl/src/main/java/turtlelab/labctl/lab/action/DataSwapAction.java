@@ -28,7 +28,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
     public void run(List<NodeSpec> nodes, Path restored) throws InterruptedException {
         check(nodes, restored);
         var node = nodes.getFirst();
-        var data = lab.driver().location(node).data();
+        var data = lab.placement(node).data();
         var staging = lab.folder().path().resolve("restoring-" + node.name() + ".d");
         FileTree.remove(staging);
         try {
@@ -42,7 +42,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
                     .lines()
                     .forEach(it -> progress.note("%s keeps its old data in %s".formatted(node.name(), it)));
             if (lab.driver() instanceof MachineDriver machines) {
-                new DataUploader(machines, nodes, progress).upload(staging);
+                new DataUploader(lab, machines, nodes, progress).upload(staging);
             } else {
                 Files.move(copy, data.onHost().resolve("member"));
             }

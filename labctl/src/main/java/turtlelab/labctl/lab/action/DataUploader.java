@@ -10,10 +10,11 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Copies restored data directories to machines. None is put in place before all have arrived. */
-record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReporter progress) {
+record DataUploader(LiveLab lab, MachineDriver machines, List<NodeSpec> nodes, ProgressReporter progress) {
 
     private static final Duration PACK_TIMEOUT = Duration.ofHours(1);
 
@@ -58,7 +59,7 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReport
                 "/bin/sh",
                 "-c",
                 script,
-                machines.location(node).data().toString(),
+                lab.placement(node).data().toString(),
                 machines.unit().name());
     }
 }

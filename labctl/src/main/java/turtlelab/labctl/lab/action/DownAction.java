@@ -34,6 +34,7 @@ public final class DownAction {
             progress.note("removing the machines and waiting until they are gone");
         }
         progress.note("deleting the lab with all its keys and logs");
+        lab.spec().nodes().forEach(this::noteOutsideData);
         lab.destroy(lab.spec().nodes());
         lab.spec().nodes().forEach(node -> progress.stage(node.name(), "removed"));
         lab.folder().clear();
@@ -53,6 +54,13 @@ public final class DownAction {
         } catch (MachineLostException _) {
             progress.stage(node.name(), "unreachable");
             return false;
+        }
+    }
+
+    private void noteOutsideData(NodeSpec node) {
+        var data = lab.placement(node).data();
+        if (lab.hasLocalFiles(node) && !data.isBelow(lab.folder().path().resolve(node.name()))) {
+            progress.note("%s was given the data directory %s, which is left as it is".formatted(node.name(), data));
         }
     }
 }

@@ -13,8 +13,8 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDiagnosis;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
@@ -41,12 +41,12 @@ public final class HealthWaiter {
     private final ProgressReporter progress;
     private final Duration timeout;
 
-    /** Thrown if the nodes run but are not healthy in time, so that a caller can add what it knows of the cause. */
-    public static final class TimeoutException extends LabException {
+    /** Thrown if a node exits or is not healthy in time, so that a caller can add what it knows of the cause. */
+    public static final class NotHealthyException extends LabException {
         private static final long serialVersionUID = 1;
 
-        private TimeoutException(String message) {
-            super(Kind.UNHEALTHY, message);
+        private NotHealthyException(Kind kind, String message) {
+            super(kind, message);
         }
     }
 
@@ -110,10 +110,9 @@ public final class HealthWaiter {
      * connection.
      */
     private void awaitRelay(NodeSpec node) throws InterruptedException {
-        var address = lab.driver().location(node).address();
-        BooleanSupplier isOver = () ->
-                !lab.faultDaemon().isRelayPortClosed(node, address, lab.spec().portsOf(node))
-                        || lab.process(node).isEmpty();
+
+        BooleanSupplier isOver = () -> !lab.faultDaemon().isRelayPortClosed(node, lab.placement(node))
+                || lab.process(node).isEmpty();
         if (!Deadline.in(timeout, lab.time()).await(MIN_INTERVAL, isOver)) {
             throw LabException.unavailable("the relay did not open the peer port of %s: see %s"
                     .formatted(node.name(), lab.faultDaemon().log()));
@@ -148,7 +147,8 @@ public final class HealthWaiter {
             case STOPPED, UNPROVISIONED, UNSTARTED, REMOVED -> progress.stage(name, "exited");
             case HEALTHY -> progress.stage(name, "healthy");
             case UNHEALTHY -> progress.stage(name, "waiting for a leader");
-            case CORRUPT -> throw LabException.unhealthy(name + " runs, but " + report.reason());
+            case CORRUPT ->
+                throw new NotHealthyException(LabException.Kind.UNHEALTHY, name + " runs, but " + report.reason());
             case UNREACHABLE -> progress.stage(name, "starting");
             case PAUSED -> progress.stage(name, "paused");
         }
@@ -172,6 +172,7 @@ public final class HealthWaiter {
     }
 
     private LabException died(NodeSpec node) {
+        lab.settings(node).recordFailedStart();
         var nonMemberFix = LabMembership.nonMemberFix(lab, node);
         if (nonMemberFix.isEmpty() && lab.driver() instanceof MachineDriver machines) {
             var diagnosis = MachineDiagnosis.of(machines.shell(node));
@@ -183,12 +184,14 @@ public final class HealthWaiter {
         var lines = logTail(lab.logSinceLaunch(node, 20 * LOG_LINES)).stream()
                 .map(line -> "  " + line)
                 .collect(Collectors.joining(System.lineSeparator()));
-        return LabException.unavailable("%s died right after its start (%s); its log, %s, ends:%n%s"
-                .formatted(
-                        node.name(),
-                        nonMemberFix.orElse("try `labctl doctor`"),
-                        log,
-                        lines.isEmpty() ? "  (no output since this start)" : lines));
+        return new NotHealthyException(
+                LabException.Kind.UNAVAILABLE,
+                "%s died right after its start (%s); its log, %s, ends:%n%s"
+                        .formatted(
+                                node.name(),
+                                nonMemberFix.orElse("try `labctl doctor`"),
+                                log,
+                                lines.isEmpty() ? "  (no output since this start)" : lines));
     }
 
     /** The end of a log, from the fatal error if there is one. etcd surrounds it with long lines and a stack trace. */
@@ -202,8 +205,10 @@ public final class HealthWaiter {
 
     private LabException timedOut(LabStatus probe) {
         var why = probe.reports().stream().map(this::explain).collect(Collectors.joining(System.lineSeparator()));
-        return new TimeoutException("the cluster is not healthy after %d s:%n%s%s"
-                .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
+        return new NotHealthyException(
+                LabException.Kind.UNHEALTHY,
+                "the cluster is not healthy after %d s:%n%s%s"
+                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
     }
 
     /** Members outside the lab count towards quorum too, and labctl does not start them. */

@@ -24,6 +24,7 @@ record OneTimeSetting(String variable, String value) {
                 waiter.await(List.of(node));
             } finally {
                 shell.write(file, original.render());
+                lab.settings(node).recordLaunch();
             }
         }
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.status.LabMembership;
@@ -47,7 +48,9 @@ record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
                 .sorted(Comparator.comparing(it -> it.started() ? it.name() : node.name()))
                 .toList();
         var settings = new LinkedHashMap<>(conf.settings());
-        settings.put(CLUSTER, InitialClusterFormatter.format(sorted, it -> !it.started(), node.name()));
+        var cluster = InitialClusterFormatter.format(sorted, it -> !it.started(), node.name());
+        settings.put(CLUSTER, cluster);
+        lab.settings(node).recordBootstrap(BootstrapConfig.joining(cluster));
         if (!"existing".equals(settings.put(STATE, "existing"))) {
             progress.stage(node.name(), "joins with initial-cluster-state=existing");
         }

@@ -5,22 +5,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An action that replaces a node: it removes the member, wipes its data, adds it as a learner and
+ * An action that replaces a node: it removes the member, moves its data aside, adds it as a learner and
  * promotes it once it has caught up. The node may be running, dead or without its disk. Repeating
  * it resumes an interrupted replacement.
  */
@@ -47,60 +48,49 @@ public final class ReplaceAction {
     }
 
     /**
-     * Replaces the node.
+     * Replaces the nodes. All are removed first, since a cluster accepts no new member while another is down.
      *
-     * @throws LabException when that could cost the quorum, the cluster refuses, or the node does
-     *     not come back
-     */
-    public void run(NodeSpec node) throws InterruptedException {
-        requireFullSpeed(node);
-        var status = probeWithoutCopies(List.of(node));
-        new LabPreflight(lab).checkIdle(List.of(node)); // before the member is removed
-        var changer = new MemberEditor(lab, lab.client(contactNode(status, node)));
-        remove(changer, status, node);
-        try {
-            stop(node);
-            var learner = changer.add(node, true);
-            progress.stage(node.name(), "learner added");
-            rejoin(
-                    node,
-                    MemberEditor.initialCluster(
-                            lab, node, changer.client().members().orThrow()));
-            changer.promote(learner, timeout);
-            progress.stage(node.name(), "promoted to voter");
-            new HealthWaiter(lab, progress, timeout).await(members(status, node));
-        } catch (LabException e) {
-            throw new LabException(
-                    e.kind(), "%s%n`labctl replace %s` resumes from here.".formatted(e.getMessage(), node.name()), e);
-        }
-    }
-
-    /**
-     * Replaces several nodes. All are removed first, since a cluster accepts no new member while
-     * another is down.
+     * @throws LabException when that could cost the quorum, a node could not rejoin, or it does not come back
      */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
+        }
         nodes.forEach(this::requireFullSpeed);
-        if (nodes.size() > 1) {
-            new LabPreflight(lab).checkIdle(nodes);
-            if (nodes.containsAll(lab.spec().nodes())) {
-                throw LabException.refused("no node would keep the data: leave one out");
-            }
-            removeMembers(nodes);
-            for (var node : nodes) {
-                stop(node);
-            }
+        if (nodes.size() > 1 && nodes.containsAll(lab.spec().nodes())) {
+            throw LabException.refused("no node would keep the data: leave one out");
+        }
+        var rejoinCheck = new RejoinCheck(lab);
+        rejoinCheck.checkNodes(nodes);
+        var before = probeWithoutCopies(nodes);
+        var first = nodes.getFirst();
+        var contact = contactNode(before, first);
+        checkQuorum(before, first, LabMembership.require(lab, contact));
+        if (!before.isOutside(contact)) {
+            rejoinCheck.checkCluster(nodes, before);
+        }
+        remove(before, first);
+        removeMembers(nodes.subList(1, nodes.size()));
+        for (var node : nodes) {
+            stop(node);
         }
         for (var node : nodes) {
-            run(node);
+            boolean wasLearner = before.member(node).filter(it -> !it.isVoter()).isPresent();
+            try {
+                rejoin(node, wasLearner, nodes.size() == 1 ? before : new ClusterProbe(lab).settle());
+            } catch (LabException e) {
+                throw new LabException(
+                        e.kind(),
+                        "%s%n`labctl replace %s` resumes from here.".formatted(e.getMessage(), node.name()),
+                        e);
+            }
         }
     }
 
     /** Only the first step: removes the nodes' members from the cluster. */
     public void removeMembers(List<NodeSpec> nodes) throws InterruptedException {
         for (var node : nodes) {
-            var status = probeWithoutCopies(nodes);
-            remove(new MemberEditor(lab, lab.client(contactNode(status, node))), status, node);
+            remove(probeWithoutCopies(nodes), node);
         }
     }
 
@@ -127,7 +117,15 @@ public final class ReplaceAction {
     /** A node on another's data competes with that one for its messages, so it is stopped before anything is asked. */
     private LabStatus probeWithoutCopies(List<NodeSpec> nodes) throws InterruptedException {
         var status = new ClusterProbe(lab).settle();
-        var copies = nodes.stream().filter(it -> status.report(it).isCopy()).toList();
+        if (status.reports().stream().anyMatch(it -> it.isCutOff() && !nodes.contains(it.node()))) {
+            status = new ClusterProbe(lab).examine(); // a read also fails during an election
+        }
+        var reports = status.reports();
+        var copies = reports.stream()
+                .filter(NodeReport::isCopy)
+                .map(NodeReport::node)
+                .filter(nodes::contains)
+                .toList();
         if (copies.isEmpty()) {
             return status;
         }
@@ -136,7 +134,8 @@ public final class ReplaceAction {
     }
 
     /** Removes the member and disarms its corruption alarm. */
-    private void remove(MemberEditor changer, LabStatus status, NodeSpec node) throws InterruptedException {
+    private void remove(LabStatus status, NodeSpec node) throws InterruptedException {
+        var changer = editor(status, node);
         var client = changer.client();
         var membership = LabMembership.require(lab, contactNode(status, node));
         for (var other : status.members()) {
@@ -147,19 +146,28 @@ public final class ReplaceAction {
         var own = membership.memberOf(node);
         if (own.isPresent()) {
             var member = own.get();
-            if (membership.isVoter(node)) {
-                check(status, node, membership);
-            }
+            checkQuorum(status, node, membership);
             changer.remove(member);
             progress.stage(node.name(), "member removed");
             client.update(it -> it.disarmCorrupt(member.id()));
         }
         client.update(it -> it.disarmCorrupt(NO_MEMBER));
+        for (var other : status.reports()) { // A leader that differed has raised alarms for the members that agree.
+            if (other.symptom() == Symptom.CORRUPT_ALARM) {
+                other.status()
+                        .filter(NodeStatus::isCorrupt)
+                        .ifPresent(named -> client.update(it -> it.disarmCorrupt(named.memberId())));
+            }
+        }
     }
 
-    private void check(LabStatus status, NodeSpec node, LabMembership membership) {
+    private void checkQuorum(LabStatus status, NodeSpec node, LabMembership membership) {
+        if (!membership.isVoter(node)) {
+            return;
+        }
         var up = status.reports().stream()
                 .filter(it -> it.knowsALeader()
+                        && !it.isCutOff()
                         && !it.isCopy()
                         && status.isOutside(it.node()) == status.isOutside(membership.source()))
                 .map(NodeReport::node)
@@ -180,12 +188,30 @@ public final class ReplaceAction {
         }
     }
 
-    private void rejoin(NodeSpec node, String cluster) throws InterruptedException {
+    private void rejoin(NodeSpec node, boolean wasLearner, LabStatus status) throws InterruptedException {
         lab.create(List.of(node), progress::note);
-        lab.wipe(node);
-        progress.stage(node.name(), "wiped: its data is deleted");
-        lab.createJoining(node, cluster);
+        var reset = new NodeReset(lab, progress);
+        if (wasLearner) {
+            reset.clearLearner(node);
+        } else {
+            reset.setDataAside(node);
+        }
+        reset.resetSettings(node);
+        var changer = editor(status, node);
+        var learner = changer.add(node, true);
+        progress.stage(node.name(), "learner added");
+        lab.createJoining(
+                node,
+                MemberEditor.initialCluster(
+                        lab, node, changer.client().members().orThrow()));
         new StartAction(lab, progress, timeout).run(List.of(node));
+        changer.promote(learner, timeout);
+        progress.stage(node.name(), "promoted to voter");
+        new HealthWaiter(lab, progress, timeout).await(members(status, node));
+    }
+
+    private MemberEditor editor(LabStatus status, NodeSpec node) {
+        return new MemberEditor(lab, lab.client(contactNode(status, node)));
     }
 
     /** The previously active members and the replaced node. */

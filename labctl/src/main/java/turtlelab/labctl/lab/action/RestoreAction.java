@@ -1,12 +1,9 @@
 package turtlelab.labctl.lab.action;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
@@ -15,6 +12,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -48,12 +46,12 @@ public final class RestoreAction {
         var staging = lab.folder().path().resolve("restoring");
         FileTree.remove(staging);
         try {
-            InParallel.forEach(nodes, node -> restore(snapshot, node, staging));
+            stage(snapshot, BootstrapConfig.newCluster(lab.spec(), lab.driver()).cluster(), staging);
             if (lab.driver() instanceof MachineDriver machines) {
                 new UpAction(lab, progress, Duration.ZERO).provisionAll();
-                new DataUploader(machines, nodes, progress).upload(staging);
+                new DataUploader(lab, machines, nodes, progress).upload(staging);
             } else {
-                nodes.forEach(node -> move(staging.resolve(node.name()), data(node)));
+                nodes.forEach(node -> NodeData.of(lab, node).moveIn(staging.resolve(node.name())));
             }
         } finally {
             FileTree.remove(staging);
@@ -75,7 +73,7 @@ public final class RestoreAction {
             return; // machines may exist before their first start; DataUploader checks them
         }
         if (lab.folder().isRecorded()) {
-            throw refused("a lab exists here: remove it with `labctl down`, or take another --seat");
+            throw refused("a lab exists here: `labctl restart --from FILE` restores into it, or take another --seat");
         }
         for (var node : nodes) {
             if (Files.exists(data(node))) {
@@ -84,28 +82,23 @@ public final class RestoreAction {
         }
     }
 
-    private void restore(SnapshotTool snapshot, NodeSpec node, Path staging) {
+    /** Restores the data directory of each member of this initial cluster, into a folder with its name. */
+    void stage(SnapshotTool snapshot, String cluster, Path staging) throws InterruptedException {
+        InParallel.forEach(nodes, node -> restore(snapshot, cluster, node, staging));
+    }
+
+    private void restore(SnapshotTool snapshot, String cluster, NodeSpec node, Path staging) {
         progress.stage(node.name(), "restoring");
         snapshot.restore(List.of(
                 "--name=" + node.name(),
                 "--data-dir=" + staging.resolve(node.name()),
-                "--initial-cluster="
-                        + BootstrapConfig.newCluster(lab.spec(), lab.driver()).cluster(),
+                "--initial-cluster=" + cluster,
                 "--initial-cluster-token=" + lab.spec().token(),
                 "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
     }
 
     private Path data(NodeSpec node) {
         return lab.driver().location(node).data().onHost();
-    }
-
-    private static void move(Path from, Path to) {
-        try {
-            Files.createDirectories(Objects.requireNonNull(to.getParent()));
-            Files.move(from, to);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     static LabException refused(String why) {

@@ -54,7 +54,7 @@ public final class StartAction {
         checkAllProvisioned(states);
         InParallel.forEach(nodes, node -> lab.engine().install(node, progress));
         applySettingsOnce();
-        InParallel.forEach(nodes, lab::secure); // machines provision themselves
+        InParallel.forEach(nodes, node -> lab.settings(node).secure()); // machines provision themselves
 
         var found = daemons(states);
         checkNonePaused(nodes, found);

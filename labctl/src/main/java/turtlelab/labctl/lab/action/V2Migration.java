@@ -111,7 +111,7 @@ record V2Migration(LiveLab lab, ProgressReporter progress, Duration timeout) {
     }
 
     private String inspectSnapshot(NodeSpec node, String script) {
-        var data = lab.driver().location(node).data().toString();
+        var data = lab.placement(node).data().toString();
         return lab.driver()
                 .shell(node)
                 .run(ShellCommand.of("/bin/sh", "-c", NEWEST_SNAPSHOT + script, data))

@@ -22,9 +22,9 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabDiagnosis;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.UrlAuthority;
 import turtlelab.drivers.api.HostPorts;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -51,7 +52,7 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
 
     private String address(NodeSpec node) {
         return isLocal(node)
-                ? lab.driver().location(node).address()
+                ? lab.placement(node).peer().host()
                 : published(node, lab.spec().portsOf(node).client()).getHost();
     }
 
@@ -62,34 +63,34 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
     private Stream<Diagnostic> checkPublishedPorts(NodeSpec node) {
         var ports = lab.spec().portsOf(node);
         var published = Stream.of(ports.client(), ports.peer())
-                .map(it -> published(node, it).getPort())
+                .map(it -> new UrlAuthority(address(node), published(node, it).getPort()))
                 .toList();
         published.forEach(port -> awaitRelease(node, port));
         return check(node, published.stream(), "");
     }
 
     private Stream<Diagnostic> checkPorts(NodeSpec node) {
-        var ports = lab.spec().portsOf(node);
+        var ports = lab.placement(node);
         var alternative = lab.folder().isRecorded() ? "" : ALTERNATIVE;
         lab.faultDaemon().relayModeOf(node).of(ports).forEach(port -> awaitRelease(node, port));
         var backendPorts = lab.faultDaemon().relayMode().orElse(RelayMode.NONE).of(ports).stream()
-                .map(RelayMode::backendPort);
+                .map(RelayMode::backend);
         return check(node, Stream.concat(Stream.of(ports.client(), ports.peer()), backendPorts), alternative);
     }
 
     /** A port in use is no problem if another labctl has started the node meanwhile. */
-    private Stream<Diagnostic> check(NodeSpec node, Stream<Integer> ports, String alternative) {
-        return ports.map(port -> new PortCheck(node.name(), address(node), port).check(alternative))
+    private Stream<Diagnostic> check(NodeSpec node, Stream<UrlAuthority> ports, String alternative) {
+        return ports.map(port -> new PortCheck(node.name(), port.host(), port.port()).check(alternative))
                 .filter(it -> !it.isProblem() || lab.process(node).isEmpty());
     }
 
     /** The relay or the container runtime releases a port shortly after the daemon has exited. */
-    private void awaitRelease(NodeSpec node, int port) {
+    private void awaitRelease(NodeSpec node, UrlAuthority port) {
         try {
             Deadline.in(Duration.ofSeconds(5), lab.time())
                     .await(
                             Duration.ofMillis(20),
-                            () -> HostPorts.canListen(address(node), port)
+                            () -> HostPorts.canListen(port.host(), port.port())
                                     || lab.process(node).isPresent());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -6,8 +6,13 @@ import java.util.Locale;
  * The result of one check.
  *
  * @param fix the fix; empty if none is needed
+ * @param cause the ID of a diagnosed cause; empty for other checks
+ * @param node the node that this cause concerns; may be empty
  */
-public record Diagnostic(Level level, String what, String fix) {
+public record Diagnostic(Level level, String what, String fix, String cause, String node) {
+    public Diagnostic(Level level, String what, String fix) {
+        this(level, what, fix, "", "");
+    }
 
     /** The severity. */
     public enum Level {

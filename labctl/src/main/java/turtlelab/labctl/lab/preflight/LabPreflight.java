@@ -60,7 +60,7 @@ public record LabPreflight(LiveLab lab) {
                 .flatMap(it -> lab
                         .spec()
                         .engine()
-                        .dataDirError(lab.driver().location(it).data().onHost())
+                        .dataDirError(lab.placement(it).data().onHost())
                         .stream())
                 .map(what -> Diagnostic.problem(what, ""))
                 .toList();

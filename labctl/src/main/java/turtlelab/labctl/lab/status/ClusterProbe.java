@@ -13,6 +13,7 @@ import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.client.HealthProblem;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.EndpointOwner;
@@ -24,9 +25,6 @@ public record ClusterProbe(LiveLab lab) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The prefix that turtled reports only when its own data is corrupt. */
-    private static final String CORRUPT = "ALARM CORRUPT: ";
-
     /** Probes all nodes; takes a few seconds at most in any state. */
     public LabStatus probe() throws InterruptedException {
         return probe(lab.spec().nodes());
@@ -34,7 +32,14 @@ public record ClusterProbe(LiveLab lab) {
 
     /** Takes a snapshot of all nodes, in which a read has confirmed the health of these. */
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
-        return compare(InParallel.map(lab.spec().nodes(), it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
+        var status =
+                compare(InParallel.map(lab.spec().nodes(), it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
+        return HashComparison.isCalledFor(status) ? compareHashes(status).applyTo(status) : status;
+    }
+
+    /** Has each member hash its keys. It reads all of them for this, but sends no Raft message. */
+    public HashComparison compareHashes(LabStatus status) throws InterruptedException {
+        return new HashProbe(lab).fetch(status);
     }
 
     /** Probes one node, without regard to the others. */
@@ -45,9 +50,13 @@ public record ClusterProbe(LiveLab lab) {
                 case STOPPED -> report.isDisplaced() ? report : explainStop(node);
                 case HEALTHY -> confirmByRead(report);
                 case UNREACHABLE ->
-                    lab.client(node).healthError().toOptional().orElse("").contains(CORRUPT)
-                            ? report.asCorrupt()
-                            : report;
+                    lab.client(node)
+                            .healthError()
+                            .toOptional()
+                            .flatMap(it -> it)
+                            .filter(it -> it.kind() == HealthProblem.Kind.OWN_DATA_CORRUPT)
+                            .map(report::with)
+                            .orElse(report);
                 default -> report;
             };
         } catch (MachineLostException e) {
@@ -131,7 +140,7 @@ public record ClusterProbe(LiveLab lab) {
     }
 
     /** The error that ended a stopped node; empty if a signal did. */
-    public Optional<String> readExitError(NodeSpec node) {
+    public Optional<ExitError> readExitError(NodeSpec node) {
         return ExitErrors.find(lab.lastLogLines(node, ExitErrors.LINES), lab.hasLocalFiles(node));
     }
 
@@ -169,44 +178,53 @@ public record ClusterProbe(LiveLab lab) {
     private NodeReport askStatus(NodeSpec node) {
         var owner = EndpointOwner.of(lab, node);
         if (owner instanceof EndpointOwner.Foreign) {
-            return NodeReport.ofDisplaced(node);
+            return NodeReport.of(node, Symptom.DISPLACED);
         }
         var process = owner.process();
         if (process.isEmpty()) {
-            return NodeReport.of(node, NodeHealth.STOPPED, "it is not running");
+            return NodeReport.of(node, Symptom.STOPPED);
         }
         if (process.get().paused()) {
-            return NodeReport.of(node, NodeHealth.PAUSED, "it is paused").withProcess(process);
+            return NodeReport.of(node, Symptom.PAUSED).withProcess(process);
         }
-        return switch (lab.client(node).status()) {
+        var response = lab.client(node).status();
+        if (response.toOptional().isEmpty() && lab.settings(node).refresh()) {
+            response = lab.client(node).status();
+        }
+        return switch (response) {
             case NodeResult.Success<NodeStatus>(var status) ->
                 NodeReport.of(node, status).withProcess(process);
             case NodeResult.Failure<NodeStatus>(var why) ->
-                NodeReport.of(node, NodeHealth.UNREACHABLE, why).withProcess(process);
+                NodeReport.of(node, Symptom.NO_RESPONSE, why).withProcess(process);
         };
     }
 
     private NodeReport confirmByRead(NodeReport report) {
-        return lab.client(report.node()).health() instanceof NodeResult.Failure<Boolean>(var why)
-                ? report.with(NodeHealth.UNHEALTHY, why.contains("NOSPACE") ? NodeReport.FULL : why)
-                : report;
+        return switch (lab.client(report.node()).healthError()) {
+            case NodeResult.Success<Optional<HealthProblem>>(var problem) ->
+                problem.map(report::with).orElse(report);
+            case NodeResult.Failure<Optional<HealthProblem>>(var why) -> report.with(Symptom.READ_FAILED, why);
+        };
     }
 
     private NodeReport explainStop(NodeSpec node) {
         if (!lab.isProvisioned(node)) {
-            return NodeReport.of(node, NodeHealth.UNPROVISIONED, "it is not provisioned");
+            return NodeReport.of(node, Symptom.UNPROVISIONED);
         }
-        return NodeReport.ofStopped(node, readExitError(node));
+        return readExitError(node)
+                .map(it -> NodeReport.of(node, Symptom.EXITED, it.describe()))
+                .orElse(NodeReport.of(node, Symptom.STOPPED));
     }
 
     /** A full node still serves reads and takes part in Raft, so it has started. */
     private NodeReport askHealth(NodeSpec node) {
         return switch (lab.client(node).healthErrorIgnoringSpace()) {
-            case NodeResult.Success<String>(var error) -> {
-                var report = NodeReport.of(node, error.isEmpty() ? NodeHealth.HEALTHY : NodeHealth.UNHEALTHY, error);
-                yield error.contains(CORRUPT) ? report.asCorrupt() : report;
+            case NodeResult.Success<Optional<HealthProblem>>(var problem) -> {
+                var report = NodeReport.of(node, Symptom.NONE);
+                yield problem.map(report::with).orElse(report);
             }
-            case NodeResult.Failure<String>(var why) -> checkProcess(NodeReport.of(node, NodeHealth.UNREACHABLE, why));
+            case NodeResult.Failure<Optional<HealthProblem>>(var why) ->
+                checkProcess(NodeReport.of(node, Symptom.NO_RESPONSE, why));
         };
     }
 
@@ -214,10 +232,10 @@ public record ClusterProbe(LiveLab lab) {
         try {
             var process = EndpointOwner.of(lab, report.node()).process();
             if (process.isEmpty()) {
-                return NodeReport.ofStopped(report.node(), Optional.empty());
+                return NodeReport.of(report.node(), Symptom.STOPPED);
             }
             var checked = report.withProcess(process);
-            return process.get().paused() ? checked.with(NodeHealth.PAUSED, "it is paused") : checked;
+            return process.get().paused() ? checked.with(Symptom.PAUSED) : checked;
         } catch (MachineLostException e) {
             return NodeReport.ofLostMachine(report.node(), e);
         }

@@ -16,7 +16,8 @@ final class ExitErrors {
     private static final Pattern START =
             Pattern.compile("turtled \\S+ \\(etcd API |etcd Version: |\"msg\":\"Running: ");
     private static final Pattern FATAL = Pattern.compile("^panic: |\"level\":\"(fatal|panic)\"| C \\|"
-            + " |this node must stop|permanently removed from the cluster|^Terminating due to java");
+            + " |this node must stop|permanently removed from the cluster|^Terminating due to java"
+            + "|^fatal error: |failed to verify flags|error verifying flags");
     private static final Pattern ERROR = Pattern.compile("] ERROR |\"level\":\"error\"");
     private static final Pattern TIME = Pattern.compile("\\d\\d:\\d\\d:\\d\\d");
 
@@ -33,7 +34,7 @@ final class ExitErrors {
      *
      * @param isOwnOutput whether only the node writes to the log, and no service manager
      */
-    static Optional<String> find(List<String> log, boolean isOwnOutput) {
+    static Optional<ExitError> find(List<String> log, boolean isOwnOutput) {
         var lastRun = log.reversed().stream()
                 .takeWhile(START.asPredicate().negate())
                 .toList()
@@ -51,7 +52,8 @@ final class ExitErrors {
                 .or(() -> untimed.stream()
                         .filter(it -> isOwnOutput && !HARMLESS.matcher(it).find())
                         .findFirst())
-                .map(ExitErrors::message);
+                .map(ExitErrors::message)
+                .map(it -> new ExitError(ExitError.Kind.of(it), shorten(it)));
     }
 
     private static String message(String line) {
@@ -61,7 +63,10 @@ final class ExitErrors {
             text = json.path("msg").asText()
                     + (json.has("error") ? ": " + json.path("error").asText() : "");
         }
-        text = Printable.line(text, " ").strip();
+        return Printable.line(text, " ").strip();
+    }
+
+    private static String shorten(String text) {
         if (text.length() <= MAX_LENGTH) {
             return text;
         }

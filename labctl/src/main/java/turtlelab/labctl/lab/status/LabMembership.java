@@ -2,6 +2,7 @@ package turtlelab.labctl.lab.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,8 +20,6 @@ import turtlelab.labctl.lab.LiveLab;
  * leader. It may differ from the lab's nodes.
  */
 public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> members) {
-
-    static final String OTHER_CLUSTER = "it belongs to another cluster";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -47,8 +46,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
 
     /** A client of the node's peer port. */
     public static PeerPortClient port(LiveLab lab, NodeSpec node) {
-        var url = lab.spec()
-                .url(lab.driver().endpoint(node, lab.spec().portsOf(node).peer()));
+        var url = lab.endpoint(node, lab.placement(node).peer());
         return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
     }
 
@@ -68,7 +66,8 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
         if (its.isEmpty() || ours.isEmpty() || its.equals(ours)) {
             return Optional.empty();
         }
-        return Optional.of("%s, %s, and %s to %s".formatted(OTHER_CLUSTER, its.get(), source.name(), ours.get()));
+        return Optional.of(
+                "%s, %s, and %s to %s".formatted(Symptom.OTHER_CLUSTER.text(), its.get(), source.name(), ours.get()));
     }
 
     /**
@@ -160,7 +159,10 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
             return Optional.of(source);
         }
         var nodes = lab.spec().nodes();
-        var byUrl = nodes.stream().filter(it -> isListedAt(member, it)).findFirst();
+        // After a wrong edit, the settings of two nodes can have the same URL.
+        var byUrl = nodes.stream()
+                .filter(it -> isListedAt(member, it))
+                .max(Comparator.comparing(it -> it.name().equals(member.name())));
         if (byUrl.isPresent()) {
             return byUrl;
         }

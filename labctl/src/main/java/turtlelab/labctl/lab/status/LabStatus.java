@@ -1,8 +1,10 @@
 package turtlelab.labctl.lab.status;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.quorum.Voters;
@@ -11,6 +13,7 @@ import turtlelab.drivers.api.NodeSpec;
 /**
  * A snapshot of a lab's cluster, taken by {@link ClusterProbe}. It defines two words. A <em>healthy</em> member serves
  * clients. A <em>voting</em> member is a voter that follows the leader or leads, even if an alarm makes it unhealthy.
+ * One whose linearizable read has failed is not voting, since it cannot take part in a commit.
  *
  * @param split present if the nodes do not form one cluster
  * @param members the member list of the main cluster; empty if no node has told it
@@ -24,6 +27,25 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
     /** A snapshot without the member list. */
     LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) {
         this(reports, split, List.of());
+    }
+
+    /** A copy in which these reports replace those of their nodes. */
+    LabStatus with(List<NodeReport> changed) {
+        var byNode = changed.stream().collect(Collectors.toMap(NodeReport::node, it -> it));
+        var entries = new ArrayList<MemberReport>();
+        for (var it : members) {
+            var health = it.node().map(byNode::get).map(NodeReport::health).orElse(it.health());
+            entries.add(new MemberReport(it.member(), it.node(), health, it.status(), it.correctPeerUrl()));
+        }
+        return new LabStatus(
+                reports.stream().map(it -> byNode.getOrDefault(it.node(), it)).toList(), split, entries);
+    }
+
+    /** Whether, besides being healthy, every node is a voter with a correct entry in the member list. */
+    public boolean isFlawless() {
+        return isHealthy()
+                && allHealthy()
+                && members.stream().allMatch(it -> it.isVoter() && it.problem().isEmpty());
     }
 
     /** Whether the nodes form one cluster, all of whose members are healthy. */
@@ -103,6 +125,7 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
     public boolean isVoting(MemberReport member) {
         return member.isVoter()
                 && hasLeader()
+                && member.node().map(this::report).filter(NodeReport::isCutOff).isEmpty()
                 && member.status().map(NodeStatus::leader).equals(mainLeader().map(NodeStatus::memberId));
     }
 
@@ -135,7 +158,7 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
     }
 
     /** Whether this very member runs. An etcd that was started without a quorum runs, but answers no client. */
-    boolean runs(MemberReport member) {
+    public boolean runs(MemberReport member) {
         if (member.status().isPresent()) {
             return true;
         }
@@ -162,11 +185,6 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
 
     /** Whether, besides, every running node has found a leader, or never will. */
     boolean isStable() {
-        return isSettled()
-                && reports.stream()
-                        .noneMatch(it -> it.health() == NodeHealth.UNHEALTHY
-                                && !it.isFull()
-                                && !it.needsIntervention()
-                                && !isOutside(it.node()));
+        return isSettled() && reports.stream().noneMatch(it -> it.isCutOff() && !it.isFull() && !isOutside(it.node()));
     }
 }

@@ -9,6 +9,7 @@ import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeConf;
 
 /** The part of the probe that compares the nodes with the member list, and asks the members that are no nodes. */
 record MemberProbe(LiveLab lab, LabMembership list) {
@@ -27,19 +28,32 @@ record MemberProbe(LiveLab lab, LabMembership list) {
         var node = report.node();
         var original = report.status().flatMap(it -> nodeWithId(it.memberId())).filter(it -> !it.equals(node));
         if (original.isPresent() && !nodes.isOutside(node)) {
-            return report.asCopyOf(original.get().name());
+            return report.with(
+                    Symptom.COPY, "it runs on the data of " + original.get().name());
         }
         if (report.health() == NodeHealth.UNREACHABLE && !report.hasLostMachine()) {
             var mismatch = list.clusterMismatch(node);
             if (mismatch.isPresent()) {
-                return report.with(NodeHealth.UNHEALTHY, mismatch.get());
+                return report.with(Symptom.OTHER_CLUSTER, mismatch.get());
             }
         }
         // Without a leader the list may be outdated. With several, a node that it lacks may belong to another cluster.
         boolean isAuthoritative = nodes.report(list.source()).knowsALeader()
                 && nodes.reports().stream()
                         .noneMatch(it -> (it.isHealthy() || it.isFull()) && nodes.isOutside(it.node()));
-        return isAuthoritative ? report.withMembership(list) : report;
+        return isAuthoritative && !list.has(node) && !report.isDisplaced() ? asNonMember(report) : report;
+    }
+
+    /** A node of another cluster was never removed: the lab is split, which counts as unhealthy. */
+    private NodeReport asNonMember(NodeReport report) {
+        return switch (report.health()) {
+            case STOPPED, UNREACHABLE, UNHEALTHY ->
+                report.process()
+                        .flatMap(_ -> list.clusterMismatch(report.node()))
+                        .map(why -> report.with(Symptom.OTHER_CLUSTER, why))
+                        .orElse(report.with(Symptom.REMOVED));
+            default -> report;
+        };
     }
 
     private Optional<NodeSpec> nodeWithId(long id) {
@@ -61,9 +75,11 @@ record MemberProbe(LiveLab lab, LabMembership list) {
         if (list.isListedAt(member, node) || lab.process(node).isEmpty()) {
             return false;
         }
-        var settings = lab.conf(node).settings();
-        var configured = settings.getOrDefault("ETCD_LISTEN_PEER_URLS", "") + ","
-                + settings.getOrDefault("ETCD_INITIAL_ADVERTISE_PEER_URLS", "");
+        var conf = lab.conf(node);
+        var listening = conf.get(NodeConf.LISTEN_PEER_URLS).orElse("");
+        boolean isWildcard = listening.contains("//0.0.0.0:");
+        var configured =
+                isWildcard ? conf.get("ETCD_INITIAL_ADVERTISE_PEER_URLS").orElse("") : listening;
         return Collections.disjoint(member.peerUrls(), List.of(configured.split(",", -1)));
     }
 
@@ -77,7 +93,7 @@ record MemberProbe(LiveLab lab, LabMembership list) {
         }
         var health = member.started() ? NodeHealth.UNREACHABLE : NodeHealth.UNSTARTED;
         if (status.isPresent()) {
-            health = NodeReport.findProblem(status.get().knowsALeader(), status).isEmpty()
+            health = Symptom.of(status.get().knowsALeader(), status) == Symptom.NONE
                     ? NodeHealth.HEALTHY
                     : NodeHealth.UNHEALTHY;
         }

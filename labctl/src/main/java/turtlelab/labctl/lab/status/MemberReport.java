@@ -36,7 +36,7 @@ public record MemberReport(
      * Whether it is listed with the name of another of these nodes. A node on a copy of its data publishes a name and
      * client URLs for it, which stay until the member's own node restarts.
      */
-    boolean isMisnamed(List<NodeSpec> nodes) {
+    public boolean isMisnamed(List<NodeSpec> nodes) {
         return isHealthy()
                 && !name().equals(member.name())
                 && nodes.stream().anyMatch(it -> it.name().equals(member.name()));

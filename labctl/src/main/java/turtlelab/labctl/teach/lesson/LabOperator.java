@@ -16,6 +16,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.UnitStartException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.PriceCache;
@@ -61,7 +62,7 @@ record LabOperator(LiveLab lab) {
     }
 
     private void change(LabOperation kind, NodeSpec node) throws InterruptedException {
-        var data = lab.driver().location(node).data();
+        var data = lab.placement(node).data();
         var files = data.resolve("member").toString();
         var copy = data.resolve("older").toString();
         var shell = lab.driver().shell(node);
@@ -79,7 +80,7 @@ record LabOperator(LiveLab lab) {
             }
             case ERASE_DISK -> {
                 LabProvider.of(lab).kill(node);
-                shell.expect(ShellCommand.of("rm", "-rf", files));
+                NodeData.of(lab, node).delete();
             }
             case RESTORE_DISK -> {
                 change(LabOperation.ERASE_DISK, node);

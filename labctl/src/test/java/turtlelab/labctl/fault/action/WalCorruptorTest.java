@@ -27,14 +27,14 @@ class WalCorruptorTest {
 
     @Test
     void oneByteInTheMiddleOfTheRecordsIsFlipped() throws Exception {
-        new WalCorruptor(data).flipByte();
+        new WalCorruptor(data.resolve("member/wal")).flipByte();
         bytes[49] = ~7;
         assertThat(newest).hasBinaryContent(bytes);
     }
 
     @Test
     void theEndOfTheLastRecordIsLost() throws Exception {
-        new WalCorruptor(data).cutTail();
+        new WalCorruptor(data.resolve("member/wal")).cutTail();
         Arrays.fill(bytes, 84, 100, (byte) 0);
         assertThat(newest).hasBinaryContent(bytes);
     }

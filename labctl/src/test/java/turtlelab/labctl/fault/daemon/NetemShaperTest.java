@@ -2,13 +2,17 @@ package turtlelab.labctl.fault.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.machine.SystemdUnit;
 import turtlelab.labctl.fault.relay.LinkFaults;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabSpec;
+import turtlelab.labctl.lab.NodePlacement;
 
 /** Tests the generated rules; {@code .ci/vm} applies them to a real kernel. */
 class NetemShaperTest {
@@ -17,7 +21,7 @@ class NetemShaperTest {
     private static final LinkFaults SLOW = LinkFaults.slow(Duration.ofMillis(80), Duration.ofMillis(5));
 
     private static String rules(String node, Map<RelayLink, LinkFaults> links) {
-        return String.join("\n", NetemShaper.commands(LAB, LAB.node(node), links));
+        return String.join("\n", NetemShaper.commands(LAB.nodes(), NetemShaperTest::place, LAB.node(node), links));
     }
 
     @Test
@@ -41,5 +45,9 @@ class NetemShaperTest {
     void aPartitionNeedsNoQueue() {
         assertThat(rules("turtle1", Map.of(new RelayLink("turtle1", "turtle2"), LinkFaults.CUT)))
                 .isEmpty();
+    }
+
+    private static NodePlacement place(NodeSpec node) {
+        return NodePlacement.planned(new SystemdUnit(Path.of(".lab")).location(node.vm()), LAB.ports());
     }
 }

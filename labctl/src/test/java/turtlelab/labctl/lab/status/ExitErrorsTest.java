@@ -14,7 +14,7 @@ class ExitErrorsTest {
     private static final String REMOVED = "the member has been permanently removed from the cluster";
 
     private static Optional<String> find(String... log) {
-        return ExitErrors.find(List.of(log), true);
+        return ExitErrors.find(List.of(log), true).map(ExitError::message);
     }
 
     @Test

@@ -50,7 +50,7 @@ final class LabFileScanner {
                 List.of(lab.folder().path(), lab.faultDaemon().path(), moves, moves.resolveSibling("")));
         for (var node : lab.spec().nodes()) {
             if (lab.hasLocalFiles(node)) {
-                var data = lab.driver().location(node).data().onHost();
+                var data = lab.placement(node).data().onHost();
                 files.add(data); // the control socket appears here
                 files.add(data.resolveSibling(""));
             }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.common.base.ChangeWaiter;
@@ -56,6 +57,14 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
         always.addOnChange("faults", changes.setup(), FAULTS_INTERVAL, this::readFaults);
         always.addOnChange("members", changes.any(), MEMBERS_INTERVAL, this::pollMembers);
         always.addOnChange("split", changes.any(), SPLIT_INTERVAL, this::checkSplit);
+        var diagnosis = new DiagnosisPoller(journal::publish);
+        always.addOnChange(
+                "diagnosis", changes.any(), DiagnosisPoller.INTERVAL, () -> diagnosis.poll(lab(), trackers()));
+    }
+
+    private Map<String, NodeHealthTracker> trackers() {
+        return nodes.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().health()));
     }
 
     LiveLab lab() {

@@ -64,7 +64,7 @@ final class MetricsPoller {
         if (!lab.hasLocalFiles(node)) {
             return 0;
         }
-        var data = lab.driver().location(node).data().onHost();
+        var data = lab.placement(node).data().onHost();
         return data.resolve("member/state.mv").toFile().lastModified();
     }
 

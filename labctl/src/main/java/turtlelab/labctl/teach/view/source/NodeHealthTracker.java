@@ -10,7 +10,7 @@ import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.common.base.Clock;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeProcess;
-import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
 
 /**
  * A tracker that combines a node's process state, status response and Raft inspector. The inspector
@@ -28,6 +28,7 @@ final class NodeHealthTracker {
     /** When the oldest status request without a response was sent. */
     private Optional<Long> unansweredSince = Optional.empty();
 
+    private Optional<String> cause = Optional.empty();
     private boolean hasResponded;
     private boolean hasInspector;
     private boolean hasLeader;
@@ -87,6 +88,7 @@ final class NodeHealthTracker {
             hasResponded = false;
             hasInspector = false;
             status = Optional.empty();
+            cause = Optional.empty();
             wasPolled = true;
         }
         report();
@@ -96,6 +98,21 @@ final class NodeHealthTracker {
     synchronized void onMachineLost() {
         absence = Optional.empty();
         report();
+    }
+
+    /** Records the diagnosed cause of the node's trouble, which is shown instead of its symptom. */
+    synchronized void onDiagnosis(Optional<String> evidence) {
+        cause = evidence;
+        report();
+    }
+
+    /** Whether the node runs, but does not respond or reports a problem. */
+    synchronized boolean hasSymptom() {
+        return absence.isEmpty() && (!responds() || Symptom.of(hasLeader, status) != Symptom.NONE);
+    }
+
+    synchronized Optional<NodeStatus> status() {
+        return status;
     }
 
     synchronized boolean isStopped() {
@@ -135,12 +152,12 @@ final class NodeHealthTracker {
             return Optional.of(new LabEvent.Node(name, absence.get(), ""));
         }
         if (responds()) {
-            var problem = NodeReport.findProblem(hasLeader, status);
+            var problem = cause.orElse(Symptom.of(hasLeader, status).text());
             var health = problem.isEmpty() ? Health.HEALTHY : Health.UNHEALTHY;
             return Optional.of(new LabEvent.Node(name, health, problem));
         }
         return wasPolled || hasResponded
-                ? Optional.of(new LabEvent.Node(name, Health.UNKNOWN, "it does not respond"))
+                ? Optional.of(new LabEvent.Node(name, Health.UNKNOWN, cause.orElse("it does not respond")))
                 : Optional.empty();
     }
 

@@ -1,0 +1,182 @@
+package turtlelab.labctl.lab;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.NodePath;
+import turtlelab.drivers.exec.Shell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.MachineDriver;
+
+/**
+ * The data files of one node. A user may name any directory for them, so only what the engines create in it is ever
+ * moved or deleted.
+ */
+public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath wal) {
+    private static final Duration COPY_TIMEOUT = Duration.ofHours(1);
+
+    /** The scripts get the data directory, the WAL directory and the place of the old data as $0, $1 and $2. */
+    private static final String DELETE = """
+            rm -rf "$0/member" && rm -f "$1"/*.wal "$1"/[01].tmp "$1/identity"
+            """;
+
+    /** The earlier copy is deleted last, so that an interruption loses neither. */
+    private static final String SET_ASIDE = """
+            set -e; umask 077
+            if [ -e "$0/member" ]; then rm -rf "$2.new"; mkdir -p "$2.new"; mv "$0/member" "$2.new/"; fi
+            for file in "$1"/*.wal "$1/identity"; do
+                if [ "$1" != "$0/member/wal" ] && [ -f "$file" ]; then
+                    mkdir -p "$2.new/member/wal"; mv "$file" "$2.new/member/wal/"
+                fi
+            done
+            if [ -e "$2.new" ]; then rm -rf "$2"; mv "$2.new" "$2"; echo moved; fi
+            """;
+
+    /** The data where the node's settings file says it is. */
+    public static NodeData of(LiveLab lab, NodeSpec node) {
+        var placement = lab.settings(node).readPlacement();
+        return new NodeData(lab, node, placement.data(), placement.wal());
+    }
+
+    /** The data in another directory, with the WAL inside it. */
+    public NodeData in(NodePath other) {
+        return new NodeData(lab, node, other, NodePlacement.defaultWal(other));
+    }
+
+    /** Whether there is a WAL segment, by which both engines tell a member from a new node. */
+    public boolean hasWal() {
+        return list(wal).stream().anyMatch(it -> it.endsWith(".wal"));
+    }
+
+    public boolean hasDatabase() {
+        return exists(database());
+    }
+
+    public NodePath database() {
+        return directory.resolve("member/" + (lab.spec().engine() == Engine.ETCD ? "snap/db" : "state.mv"));
+    }
+
+    /** The place of the data that the node had before it was last replaced or restored. */
+    public NodePath oldCopy() {
+        return new NodePath(lab.driver().location(node).data() + ".replaced");
+    }
+
+    public boolean hasOldCopy() {
+        return exists(oldCopy());
+    }
+
+    /** Whether the node's directories exist or can be created, and can be written. */
+    public boolean isWritable() {
+        var script = """
+                for path in "$0" "$1"; do
+                    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
+                    [ -d "$path" ] && [ -w "$path" ] || exit
+                done
+                """;
+        return shell().run(command(script)).succeeded();
+    }
+
+    /** Deletes the data of the stopped node. */
+    public void delete() {
+        requireOwnDirectories();
+        shell().expect(command(DELETE));
+    }
+
+    /** Moves the data of the stopped node to {@link #oldCopy}, and returns whether there was any. */
+    public boolean setAside() {
+        if (EndpointOwner.of(lab, node).process().isPresent()) {
+            throw LabException.refused(node.name() + " is running: stop it first");
+        }
+        requireOwnDirectories();
+        return !shell().expect(command(SET_ASIDE)).isBlank();
+    }
+
+    /** Takes over a data directory that was restored on this host, for a node that has no data. */
+    public void moveIn(Path restored) {
+        shell().expect(ShellCommand.of(
+                "/bin/sh",
+                "-c",
+                "umask 077 && mkdir -p \"$0\" && mv \"$1/member\" \"$0/\"",
+                directory.toString(),
+                restored.toString()));
+    }
+
+    /** Moves the WAL that a restore has put into the data directory, if {@code wal-dir} names another place. */
+    public void moveWalToItsDirectory() {
+        var restored = NodePlacement.defaultWal(directory);
+        if (!wal.equals(restored) && !list(restored).isEmpty()) {
+            shell().expect(command("mkdir -p \"$1\" && mv \"$0\"/member/wal/* \"$1/\""));
+        }
+    }
+
+    /** Throws a {@link LabException} if another node's settings name the same directory. */
+    public void requireOwnDirectories() {
+        for (var other : lab.spec().nodes()) {
+            var its = lab.placement(other);
+            if (!other.equals(node)
+                    && lab.hasLocalFiles(other)
+                    && (its.data().equals(directory) || its.wal().equals(wal))) {
+                throw LabException.refused(
+                        "%s and %s share a directory: correct data-dir or wal-dir, as `labctl config` shows them"
+                                .formatted(node.name(), other.name()));
+            }
+        }
+    }
+
+    /** Copies the database into this folder of the host, and returns the copy. */
+    public Path copyDatabase(Path folder) {
+        var source = database().toString();
+        var copy = folder.resolve(source.substring(source.lastIndexOf('/') + 1));
+        if (lab.driver() instanceof MachineDriver machines) {
+            machines.shell(node).download(ShellCommand.of("cat", source), copy);
+        } else {
+            shell().expect(ShellCommand.of("cp", source, copy.toString()));
+        }
+        return copy;
+    }
+
+    /** Whether the settings or a data file have changed since the node last wrote to its log file, if it has one. */
+    public boolean hasChangedSinceLastRun() {
+        if (!lab.hasLocalFiles(node)) {
+            return false;
+        }
+        var location = lab.driver().location(node);
+        var args = new ArrayList<>(List.of(
+                "find", location.conf().toString(), directory.resolve("member").toString()));
+        args.addAll(List.of(
+                "-type", "f", "!", "-name", "*.tmp", "-cnewer", location.log().toString()));
+        return !shell().run(ShellCommand.of(args)).out().isBlank();
+    }
+
+    private List<String> list(NodePath folder) {
+        return shell().run(ShellCommand.of("ls", folder.toString()))
+                .out()
+                .lines()
+                .toList();
+    }
+
+    private boolean exists(NodePath file) {
+        return shell().run(ShellCommand.of("test", "-e", file.toString())).succeeded();
+    }
+
+    private ShellCommand command(String script) {
+        return ShellCommand.of(
+                "/bin/sh",
+                "-c",
+                script,
+                directory.toString(),
+                wal.toString(),
+                oldCopy().toString());
+    }
+
+    /** A move to another disk can take longer than the driver's shell allows. */
+    private Shell shell() {
+        return lab.hasLocalFiles(node)
+                ? new LocalShell(COPY_TIMEOUT)
+                : lab.driver().shell(node);
+    }
+}

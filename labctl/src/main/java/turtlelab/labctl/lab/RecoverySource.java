@@ -1,0 +1,16 @@
+package turtlelab.labctl.lab;
+
+import java.nio.file.Path;
+import turtlelab.drivers.api.NodeSpec;
+
+/** The data with which the nodes of an existing lab begin a new cluster. */
+public sealed interface RecoverySource {
+    /** The database of one of the nodes. */
+    record Database(NodeSpec node) implements RecoverySource {}
+
+    /** A snapshot of either engine. */
+    record Snapshot(Path file) implements RecoverySource {}
+
+    /** No keys. */
+    record Empty() implements RecoverySource {}
+}

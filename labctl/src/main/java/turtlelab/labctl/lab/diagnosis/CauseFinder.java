@@ -1,0 +1,114 @@
+package turtlelab.labctl.lab.diagnosis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
+import turtlelab.labctl.lab.status.NodeReport;
+
+/** A pure function from evidence to causes. Every node that is not healthy gets one, if only {@link Cause#UNKNOWN}. */
+final class CauseFinder {
+    private static final int EXPIRY_WARNING_DAYS = 14;
+
+    /** etcd's FAQ asks for a 99th percentile below 10 ms. This is the next bound of the histogram. */
+    private static final Duration SLOW_FSYNC = Duration.ofMillis(16);
+
+    private CauseFinder() {}
+
+    static List<Finding> find(Evidence evidence) {
+        var status = evidence.status();
+        var findings = new ArrayList<>(examineNodes(evidence));
+        evidence.certificates().forEach(it -> examineCertificate(it).ifPresent(findings::add));
+        status.split().ifPresent(it -> findings.add(Finding.of(Cause.FOREIGN_DATA, it.cause())));
+        status.members().forEach(it -> examineMember(it, status).ifPresent(findings::add));
+        if (evidence.isRelayDown() && !status.isHealthy()) {
+            findings.add(Finding.of(Cause.RELAY_DOWN, "the fault daemon, which relays the nodes' traffic, has died"));
+        }
+        if (!status.voters().hasQuorum()) {
+            status.describeQuorum().ifPresent(it -> findings.add(Finding.of(Cause.NO_QUORUM, it)));
+        }
+        if (findings.isEmpty() && !status.isHealthy()) {
+            findings.add(Finding.of(Cause.UNKNOWN, "no node has told a member list that fits the nodes"));
+        }
+        evidence.conditions()
+                .faults()
+                .forEach(it -> findings.add(Finding.of(Cause.FAULT, it).asNote()));
+        for (var node : evidence.nodes()) {
+            if (node.fsyncTime().compareTo(SLOW_FSYNC) >= 0) {
+                var text = "its disk is slow: since its start, more than 1%% of its WAL fsyncs took over %d ms,"
+                        + " and etcd recommends less than 10 ms (%s)";
+                findings.add(Finding.of(
+                                Cause.SLOW_DISK,
+                                node.node(),
+                                text.formatted(node.fsyncTime().toMillis(), FsyncHistogram.METRIC))
+                        .asNote());
+            }
+        }
+        return findings;
+    }
+
+    private static List<Finding> examineNodes(Evidence evidence) {
+        var status = evidence.status();
+        var own = new HashMap<NodeSpec, Finding>();
+        evidence.nodes()
+                .forEach(
+                        node -> new NodeRules(evidence, node).findOwnCause().ifPresent(it -> own.put(node.node(), it)));
+        var absent = own.keySet().stream()
+                .filter(it -> status.member(it).filter(status::isVoting).isEmpty())
+                .toList();
+        var findings = new ArrayList<Finding>();
+        for (var node : evidence.nodes()) {
+            var finding = own.get(node.node());
+            if (finding != null) {
+                findings.add(finding);
+            } else if (!status.report(node.node()).isHealthy()) {
+                findings.add(new NodeRules(evidence, node).explainCutOff(evidence.hasQuorumWithout(absent)));
+            }
+        }
+        return findings;
+    }
+
+    private static Optional<Finding> examineCertificate(Evidence.Certificate certificate) {
+        var subject = certificate.subject();
+        boolean isValid = certificate.defect().isEmpty();
+        if (isValid && certificate.daysLeft() > EXPIRY_WARNING_DAYS) {
+            return Optional.empty();
+        }
+        var state = isValid ? "expires within %d days".formatted(certificate.daysLeft()) : "is " + certificate.defect();
+        var finding = Finding.of(Cause.CERTIFICATE, "the certificate %s %s".formatted(subject.name(), state))
+                .about(List.of(subject.name()));
+        boolean isOfUser = subject.hosts().isEmpty() && !subject.equals(CertSubject.CLIENT_NO_CN);
+        boolean isIntended = isOfUser && certificate.defect().equals(CertStatus.REVOKED);
+        return Optional.of(isValid || isIntended ? finding.asNote() : finding);
+    }
+
+    private static Optional<Finding> examineMember(MemberReport member, LabStatus status) {
+        if (member.node().isEmpty()) {
+            var cause = member.member().started() ? Cause.MEMBER_DOWN : Cause.MEMBER_UNSTARTED;
+            return member.problem()
+                    .map(it ->
+                            Finding.of(cause, it).about(List.of(member.member().hex())));
+        }
+        var node = member.node().get();
+        if (!member.isVoter()
+                && member.status().isPresent()
+                && !status.report(node).isCutOff()) {
+            return Optional.of(Finding.of(Cause.LEARNER, node, "a learner, which does not vote yet")
+                    .asNote());
+        }
+        if (member.isMisnamed(status.reports().stream().map(NodeReport::node).toList())) {
+            return Optional.of(Finding.of(
+                            Cause.MEMBER_NAME,
+                            node,
+                            "the member list calls it " + member.member().name())
+                    .asNote());
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,70 @@
+package turtlelab.labctl.lab.diagnosis;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.common.quorum.Voters;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.cert.LabCa;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
+
+/**
+ * Everything that a diagnosis is derived from.
+ *
+ * @param certificates those of a lab with TLS
+ * @param hashesAgree whether all members are known to have the same keys
+ * @param next the node that {@code labctl add} would create, if a member waits at its address
+ */
+record Evidence(
+        LabStatus status,
+        List<NodeEvidence> nodes,
+        List<Certificate> certificates,
+        LabConditions conditions,
+        boolean isRelayDown,
+        boolean hashesAgree,
+        Optional<NextNode> next) {
+
+    /**
+     * The state of one certificate.
+     *
+     * @param defect a phrase; empty if it is valid
+     */
+    record Certificate(CertSubject subject, String defect, long daysLeft) {
+        /** Whether it keeps the node from its peers or from labctl. */
+        boolean blocks(NodeSpec node) {
+            return !defect.isEmpty()
+                    && (subject.matches(node.name())
+                            || subject.equals(LabCa.SELF)
+                            || subject.equals(CertSubject.CLIENT_NO_CN));
+        }
+    }
+
+    record NextNode(String name, MemberReport member) {}
+
+    NodeEvidence of(NodeSpec node) {
+        return nodes.stream().filter(it -> it.node().equals(node)).findFirst().orElseThrow();
+    }
+
+    /** The revision that a node reports, or else that of its database; 0 if neither is known. */
+    long revisionOf(NodeSpec node) {
+        long reported = status.report(node).status().map(NodeStatus::revision).orElse(0L);
+        return reported > 0 ? reported : of(node).data().database().revision();
+    }
+
+    /** Whether the voters other than these nodes are enough for a quorum. Without a member list, all nodes count as voters. */
+    boolean hasQuorumWithout(Collection<NodeSpec> excluded) {
+        if (status.members().isEmpty()) {
+            return nodes.size() - Set.copyOf(excluded).size() >= Voters.quorum(nodes.size());
+        }
+        long left = status.members().stream()
+                .filter(MemberReport::isVoter)
+                .filter(it ->
+                        it.node().isPresent() ? !excluded.contains(it.node().get()) : status.runs(it))
+                .count();
+        return left >= status.voters().quorum();
+    }
+}

@@ -1,0 +1,169 @@
+package turtlelab.labctl.lab.diagnosis;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.common.base.InParallel;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.LabCertificates;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeData;
+import turtlelab.labctl.lab.NodeNumbering;
+import turtlelab.labctl.lab.NodeUrls;
+import turtlelab.labctl.lab.SettingEdit;
+import turtlelab.labctl.lab.SharedLoopback;
+import turtlelab.labctl.lab.preflight.AddressCheck;
+import turtlelab.labctl.lab.preflight.Diagnostic;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.ExitError;
+import turtlelab.labctl.lab.status.HashComparison;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.PortProbe;
+import turtlelab.labctl.lab.status.Symptom;
+
+/** A collector of what a snapshot does not show. It changes nothing in the lab, and causes no Raft traffic. */
+record EvidenceCollector(LiveLab lab, LabConditions conditions) {
+
+    Evidence collect(LabStatus snapshot) throws InterruptedException {
+        var hashes =
+                conditions.isSlowed() ? new HashComparison(Map.of()) : new ClusterProbe(lab).compareHashes(snapshot);
+        var status = hashes.applyTo(snapshot);
+        var nodes = InParallel.map(
+                status.reports(),
+                it -> it.hasLostMachine() || it.symptom() == Symptom.UNPROVISIONED ? ofAbsent(it.node()) : collect(it));
+        boolean mayRestore = !status.voters().hasQuorum()
+                && !conditions.interferes()
+                && nodes.stream().noneMatch(it -> awaitsStart(it, status));
+        return new Evidence(
+                status,
+                InParallel.map(nodes, it -> needsDatabase(it, status, mayRestore) ? withDatabase(it) : it),
+                inspectCertificates(status),
+                conditions,
+                status.hasRunningNode() && lab.faultDaemon().hasDied(),
+                hashes.showsAgreement(status),
+                findNextNode(status));
+    }
+
+    private static NodeEvidence ofAbsent(NodeSpec node) {
+        return new NodeEvidence(
+                node,
+                List.of(),
+                Optional.empty(),
+                new NodeEvidence.Network("", new NodeUrls("", ""), List.of(), Optional.empty()),
+                new NodeEvidence.Data("", false, new DatabaseState.Unchecked(), Optional.empty()),
+                Duration.ZERO);
+    }
+
+    private NodeEvidence collect(NodeReport report) {
+        var node = report.node();
+        var edits = lab.settings(node).readEffectiveEdits();
+        boolean runs = report.process().isPresent();
+        var placement = runs ? lab.placement(node) : lab.settings(node).readPlacement();
+        var data = new NodeData(lab, node, placement.data(), placement.wal());
+        var failure = runs ? Optional.<ExitError>empty() : findFailure(data, edits);
+        // The check binds the ports, and so is left out where it could only disturb a start.
+        boolean checksAddresses = !runs && (report.isDisplaced() || failure.isPresent() || !edits.isEmpty());
+        var network = new NodeEvidence.Network(
+                lab.endpoint(node),
+                lab.urls(node),
+                runs && !conditions.interferes() && lab.process(node).isPresent()
+                        ? new PortProbe(lab, node).findClosed()
+                        : List.of(),
+                checksAddresses ? findTakenAddress(node) : Optional.empty());
+        var metrics = report.status()
+                .flatMap(_ -> lab.client(node).metrics(FsyncHistogram.METRIC).toOptional());
+        return new NodeEvidence(
+                node,
+                edits,
+                failure,
+                network,
+                new NodeEvidence.Data(
+                        data.wal().toString(), data.hasWal(), new DatabaseState.Unchecked(), findLeftBehind(data)),
+                FsyncHistogram.findExceededBound(metrics.orElse("")));
+    }
+
+    /** An error in the log says nothing about files that the user has changed since. */
+    private Optional<ExitError> findFailure(NodeData data, List<SettingEdit> edits) {
+        var node = data.node();
+        var rejection =
+                edits.isEmpty() ? Optional.<String>empty() : lab.engine().findRejection(node);
+        if (rejection.isPresent()) {
+            return Optional.of(new ExitError(ExitError.Kind.OTHER, rejection.get()));
+        }
+        var logged = new ClusterProbe(lab).readExitError(node);
+        if (logged.isPresent() && !data.hasChangedSinceLastRun()) {
+            return logged;
+        }
+        return !edits.isEmpty() && lab.settings(node).hasFailedToStart()
+                ? Optional.of(new ExitError(ExitError.Kind.OTHER, "its last start failed"))
+                : Optional.empty();
+    }
+
+    private Optional<Diagnostic> findTakenAddress(NodeSpec node) {
+        return new AddressCheck(lab)
+                .findings(List.of(node)).stream().filter(Diagnostic::isProblem).findFirst();
+    }
+
+    private Optional<DatabaseState> findLeftBehind(NodeData data) {
+        var planned = data.in(lab.driver().location(data.node()).data());
+        return !planned.equals(data) && planned.hasWal() ? Optional.of(DatabaseReader.read(planned)) : Optional.empty();
+    }
+
+    private static boolean awaitsStart(NodeEvidence node, LabStatus status) {
+        return switch (status.report(node.node()).symptom()) {
+            case PAUSED, MACHINE_LOST, UNPROVISIONED, DISPLACED -> true;
+            case STOPPED, EXITED -> node.failure().isEmpty() && node.data().hasWal();
+            default -> false;
+        };
+    }
+
+    /** Reading a database takes seconds, so it is done only where a decision depends on it. */
+    private static boolean needsDatabase(NodeEvidence node, LabStatus status, boolean mayRestore) {
+        boolean hasRevision = status.report(node.node())
+                .status()
+                .filter(it -> it.revision() > 0)
+                .isPresent();
+        boolean isUnexplained =
+                node.failure().filter(it -> it.kind() == ExitError.Kind.OTHER).isPresent();
+        return !hasRevision
+                && (mayRestore || isUnexplained || node.data().leftBehind().isPresent());
+    }
+
+    private NodeEvidence withDatabase(NodeEvidence node) {
+        var data = node.data();
+        var database = DatabaseReader.read(NodeData.of(lab, node.node()));
+        return new NodeEvidence(
+                node.node(),
+                node.edits(),
+                node.failure(),
+                node.network(),
+                new NodeEvidence.Data(data.wal(), data.hasWal(), database, data.leftBehind()),
+                node.fsyncTime());
+    }
+
+    private List<Evidence.Certificate> inspectCertificates(LabStatus status) {
+        boolean canRead =
+                status.reports().stream().noneMatch(it -> it.hasLostMachine() || it.symptom() == Symptom.UNPROVISIONED);
+        if (!lab.spec().tls() || !lab.authority().exists() || !canRead) {
+            return List.of();
+        }
+        return new LabCertificates(lab)
+                .inspect().stream()
+                        .map(it -> new Evidence.Certificate(it.subject(), it.defect(), it.daysLeft()))
+                        .toList();
+    }
+
+    private Optional<Evidence.NextNode> findNextNode(LabStatus status) {
+        if (status.otherMembers().isEmpty()) {
+            return Optional.empty();
+        }
+        var next = SharedLoopback.ofThisMachine()
+                .place(lab.spec(), NodeNumbering.nextUnused(lab.spec().nodes()));
+        return status.otherMembers().stream()
+                .filter(it -> it.member().isUnstartedAt(List.of(lab.urls(next).peer())))
+                .findFirst()
+                .map(it -> new Evidence.NextNode(next.name(), it));
+    }
+}

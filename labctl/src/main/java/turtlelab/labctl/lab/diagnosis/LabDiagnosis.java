@@ -1,0 +1,68 @@
+package turtlelab.labctl.lab.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabStatus;
+
+/**
+ * What is wrong with a lab, and what to do about it.
+ *
+ * @param plan the next steps, to be taken in their order; empty if there is nothing to do
+ * @param checks what was checked beyond the snapshot, and found in order
+ */
+public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<String> checks) {
+    public static final LabDiagnosis NONE = new LabDiagnosis(List.of(), List.of(), List.of());
+
+    /** Gathers the evidence that the snapshot lacks, and diagnoses the lab. */
+    public static LabDiagnosis of(LiveLab lab, LabStatus status, LabConditions conditions) {
+        try {
+            return of(new EvidenceCollector(lab, conditions).collect(status));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LabException(LabException.Kind.UNAVAILABLE, "the diagnosis was interrupted", e);
+        }
+    }
+
+    /** Diagnoses a lab as if it had no injected fault. */
+    public static LabDiagnosis of(LiveLab lab, LabStatus status) {
+        return of(lab, status, LabConditions.NONE);
+    }
+
+    static LabDiagnosis of(Evidence evidence) {
+        var findings = CauseFinder.find(evidence);
+        var checks = new ArrayList<String>();
+        if (!evidence.certificates().isEmpty() && findings.stream().noneMatch(it -> it.cause() == Cause.CERTIFICATE)) {
+            checks.add("all %d certificates are valid"
+                    .formatted(evidence.certificates().size()));
+        }
+        if (evidence.hashesAgree() && evidence.status().members().size() > 1) {
+            checks.add("all members have the same hash of their keys");
+        }
+        return new LabDiagnosis(findings, new RepairPlanner(evidence, findings).plan(), checks);
+    }
+
+    /** Throws a {@link LabException} with cause and repair if the nodes do not form one cluster. */
+    public static void requireOneCluster(LiveLab lab, LabStatus status) {
+        if (status.split().isPresent()) {
+            throw LabException.unhealthy(of(lab, status).explain("the nodes do not form one cluster"));
+        }
+    }
+
+    /** The plan as one line; may be empty. */
+    public String fix() {
+        return plan.stream().map(RepairStep::describe).collect(Collectors.joining("; then "));
+    }
+
+    /** The text of an error: this headline, the findings and the fix. */
+    public String explain(String headline) {
+        var lines = new ArrayList<>(List.of(headline + (findings.isEmpty() ? "" : ":")));
+        findings.forEach(it -> lines.add("  " + it.describe()));
+        if (!plan.isEmpty()) {
+            lines.add("fix: " + fix());
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+}

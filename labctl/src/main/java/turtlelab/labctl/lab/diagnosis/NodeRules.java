@@ -1,0 +1,233 @@
+package turtlelab.labctl.lab.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.lab.SettingEdit;
+import turtlelab.labctl.lab.status.ExitError;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.MemberReport;
+import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
+
+/** The rules that name the cause of one node's symptom. */
+final class NodeRules {
+    private static final long DEFAULT_QUOTA = 2L << 30;
+
+    private final Evidence evidence;
+    private final LabStatus status;
+    private final NodeEvidence node;
+    private final NodeReport report;
+    private final SettingRules settings;
+
+    NodeRules(Evidence evidence, NodeEvidence node) {
+        this.evidence = evidence;
+        this.node = node;
+        status = evidence.status();
+        report = status.report(node.node());
+        settings = new SettingRules(evidence, node);
+    }
+
+    /** The cause that the node's own evidence shows. Empty if it is healthy, or if the cause may lie with the others. */
+    Optional<Finding> findOwnCause() {
+        var harmful = settings.findHarmful();
+        if (harmful.isPresent() && report.symptom() != Symptom.PAUSED) {
+            return harmful;
+        }
+        return switch (report.symptom()) {
+            case UNPROVISIONED -> Optional.of(note(Cause.UNPROVISIONED));
+            case PAUSED -> Optional.of(note(Cause.PAUSED));
+            case MACHINE_LOST -> Optional.of(problem(Cause.MACHINE_LOST));
+            case DISPLACED -> Optional.of(explainTakenAddress());
+            case REMOVED -> Optional.of(explainRemoval());
+            case COPY, OTHER_CLUSTER -> Optional.of(problem(Cause.FOREIGN_DATA));
+            case DIVERGED, DISPUTED -> Optional.of(problem(Cause.DATA_DIVERGED));
+            case STOPPED, EXITED -> Optional.of(explainStop());
+            case NONE, NO_RESPONSE, NO_LEADER, READ_FAILED, FULL, CORRUPT_ALARM -> examineRunning();
+        };
+    }
+
+    /** The cause for a running node that is cut off, once the other nodes' causes are known. */
+    Finding explainCutOff(boolean areEnoughVotersLeft) {
+        var conditions = evidence.conditions();
+        if (conditions.isIncident()) {
+            return problem(Cause.UNKNOWN);
+        }
+        if (conditions.interferes()) {
+            return problem(conditions.isSlowed() ? Cause.SLOWED_TIME : Cause.FAULT);
+        }
+        if (evidence.isRelayDown()) {
+            return problem(Cause.RELAY_DOWN);
+        }
+        if (!areEnoughVotersLeft) {
+            return problem(Cause.NO_QUORUM);
+        }
+        return settings.blame(settings.suspects(), report.reason())
+                .orElseGet(() -> unknown(report.reason(), List.of("a closed port", "too few running voters")));
+    }
+
+    /** A node that has changed both its name and its URL is not recognized in the member list. */
+    private Finding explainRemoval() {
+        boolean mayBeListed =
+                status.otherMembers().stream().anyMatch(it -> it.member().started());
+        return settings.blame(mayBeListed ? node.editsOf(NodeConf.PEER_URLS) : List.of(), "no member has its peer URL")
+                .orElse(problem(Cause.REMOVED).asNote());
+    }
+
+    private Finding explainTakenAddress() {
+        var symptom = report.isDisplaced() ? report.reason() : "it cannot listen at its address";
+        return settings.blame(settings.suspectAddresses(), symptom).orElse(problem(Cause.ADDRESS_TAKEN, symptom));
+    }
+
+    private Finding explainStop() {
+        if (node.network().taken().isPresent()) {
+            return explainTakenAddress();
+        }
+        boolean isHostAtFault =
+                node.failure().filter(it -> it.kind().isOfHost()).isPresent();
+        if (!isHostAtFault && hasLostData()) {
+            var error = node.failure().map(it -> it.describe() + "; ").orElse("");
+            return problem(
+                    Cause.DATA_MISSING,
+                    error + "it has been a member, but there is no WAL in "
+                            + node.data().wal());
+        }
+        return node.failure().map(this::explainFailure).orElse(note(Cause.STOPPED));
+    }
+
+    /** A member that has run must not start empty: it has forgotten its votes, and could help to elect an empty leader. */
+    private boolean hasLostData() {
+        if (node.data().hasWal()) {
+            return false;
+        }
+        if (status.members().isEmpty()) {
+            return evidence.nodes().stream()
+                    .anyMatch(it -> it.data().hasWal() || it.data().database().revision() > 1);
+        }
+        return status.member(node.node())
+                .map(it -> !it.member().clientUrls().isEmpty())
+                .orElse(true);
+    }
+
+    private Finding explainFailure(ExitError error) {
+        var symptom = error.describe();
+        var named = settings.blame(
+                settings.suspects().stream()
+                        .filter(it -> it.isNamedIn(error.message()))
+                        .toList(),
+                symptom);
+        var directories = settings.suspects().stream()
+                .filter(node.editsOf(NodeConf.DIRECTORIES)::contains)
+                .toList();
+        return switch (error.kind()) {
+            case DISK_FULL -> problem(Cause.DISK_FULL, symptom);
+            case OUT_OF_MEMORY -> problem(Cause.OUT_OF_MEMORY, symptom);
+            case DISK_ERROR -> named.orElse(problem(Cause.DISK_ERROR, symptom));
+            case REMOVED -> problem(Cause.REMOVED, symptom);
+            case DAMAGED_DATA -> settings.blame(directories, symptom).orElse(problem(Cause.DATA_DAMAGED, symptom));
+            case OTHER -> named.orElseGet(() -> explainOtherFailure(symptom));
+        };
+    }
+
+    private Finding explainOtherFailure(String symptom) {
+        if (hasBadCertificate()) {
+            return problem(Cause.CERTIFICATE, symptom);
+        }
+        var database = node.data().database();
+        if (node.data().hasWal() && database instanceof DatabaseState.Unreadable(var reason)) {
+            return problem(Cause.DATA_DAMAGED, "%s; its database is unreadable: %s".formatted(symptom, reason));
+        }
+        var ruledOut =
+                database instanceof DatabaseState.Readable ? List.of("an unreadable database") : List.<String>of();
+        return settings.blame(settings.suspects(), symptom).orElseGet(() -> unknown(symptom, ruledOut));
+    }
+
+    private Optional<Finding> examineRunning() {
+        var member = status.member(node.node());
+        boolean isOtherMember = report.status().isPresent()
+                && member.isPresent()
+                && member.get().status().isEmpty();
+        if (status.isOutside(node.node()) || isOtherMember) {
+            return Optional.of(problem(Cause.FOREIGN_DATA, "its data is not that of its member in the main cluster"));
+        }
+        var wrongUrl = member.flatMap(MemberReport::correctPeerUrl);
+        if (wrongUrl.isPresent()) {
+            return Optional.of(explainWrongPeerUrl(member.orElseThrow(), wrongUrl.get()));
+        }
+        var closed = node.network().closed();
+        if (!closed.isEmpty() && !evidence.isRelayDown()) {
+            var symptom = "it runs, but no connection to %s is accepted".formatted(String.join(" or ", closed));
+            return Optional.of(settings.blame(settings.suspects(), symptom)
+                    .filter(_ -> report.status().isEmpty()
+                            || !settings.suspectAddresses().isEmpty())
+                    .orElse(problem(Cause.PORT_CLOSED, symptom).about(closed)));
+        }
+        if (report.isCutOff()) {
+            return hasBadCertificate() ? Optional.of(problem(Cause.CERTIFICATE)) : Optional.empty();
+        }
+        if (report.isFull()) {
+            return Optional.of(settings.blame(lowerQuota(), report.reason()).orElse(problem(Cause.QUOTA)));
+        }
+        return report.symptom() == Symptom.CORRUPT_ALARM
+                ? Optional.of(problem(Cause.CORRUPT_ALARM))
+                : settings.findWrongClientUrl();
+    }
+
+    /** The edit of the quota, unless it has raised it. */
+    private List<SettingEdit> lowerQuota() {
+        return node.editsOf(List.of("ETCD_QUOTA_BACKEND_BYTES")).stream()
+                .filter(it -> quotaOf(it.value()) < quotaOf(it.labValue()))
+                .toList();
+    }
+
+    private static long quotaOf(Optional<String> value) {
+        return value.filter(it -> it.matches("[1-9][0-9]{0,17}"))
+                .map(Long::parseLong)
+                .orElse(DEFAULT_QUOTA);
+    }
+
+    /** A move is completed if a quorum can take the update. Half a move is undone. */
+    private Finding explainWrongPeerUrl(MemberReport member, String url) {
+        var symptom = "the member list has the peer URL %s, but it listens at %s"
+                .formatted(String.join(",", member.member().peerUrls()), url);
+        boolean completesMove = settings.hasNewPeerUrl() && status.voters().hasQuorum();
+        return settings.blame(completesMove ? List.of() : node.editsOf(NodeConf.PEER_URLS), symptom)
+                .orElse(problem(Cause.PEER_URL, symptom)
+                        .about(List.of(member.member().hex(), url)));
+    }
+
+    private boolean hasBadCertificate() {
+        return evidence.certificates().stream().anyMatch(it -> it.blocks(node.node()));
+    }
+
+    private Finding unknown(String symptom, List<String> alsoRuledOut) {
+        var ruledOut = new ArrayList<>(alsoRuledOut);
+        if (node.edits().isEmpty()) {
+            ruledOut.add("edited settings");
+        }
+        if (node.data().hasWal()) {
+            ruledOut.add("a missing WAL");
+        }
+        if (!evidence.certificates().isEmpty()) {
+            ruledOut.add("its certificates");
+        }
+        return problem(
+                Cause.UNKNOWN,
+                symptom + ". The cause is unknown"
+                        + (ruledOut.isEmpty() ? "" : "; ruled out: " + String.join(", ", ruledOut)));
+    }
+
+    /** A node that the user has stopped or paused is no problem by itself. */
+    private Finding note(Cause cause) {
+        return problem(cause, report.health().toString()).asNote();
+    }
+
+    private Finding problem(Cause cause) {
+        return problem(cause, report.reason());
+    }
+
+    private Finding problem(Cause cause, String text) {
+        return Finding.of(cause, node.node(), text);
+    }
+}
