@@ -60,10 +60,7 @@ class ReplaceCommandIT {
                 .contains("turtle3: learner added", "turtle3: promoted to voter");
         assertThat(driver.acts)
                 .containsSubsequence(
-                        "remove member turtle3",
-                        "SIGTERM turtle3",
-                        "rm /var/lib/etcd/default.etcd /nodes/turtle3/turtled.conf /nodes/turtle3/provisioned",
-                        "launch turtle3");
+                        "remove member turtle3", "SIGTERM turtle3", "set aside the data of turtle3", "launch turtle3");
         assertThat(labctl("status").exitCode()).isZero();
     }
 
@@ -93,6 +90,24 @@ class ReplaceCommandIT {
                 .contains("replacing turtle3 now could cost the quorum. 3 voters need 2")
                 .contains("bring a dead member back first");
         assertThat(driver.acts).isEmpty();
+    }
+
+    @Test
+    void noMemberIsRemovedWhileAnotherLearnerWouldKeepItOut() {
+        driver.learners.add(network.address(3));
+
+        var replaced = labctl("replace", "turtle3");
+
+        assertThat(replaced.exitCode()).isEqualTo(2);
+        assertThat(replaced.err()).contains("one learner at a time");
+        assertThat(driver.acts).isEmpty();
+    }
+
+    @Test
+    void statusShowsTheIdOfADeadMember() {
+        labctl("kill", "turtle3");
+
+        assertThat(labctl("status").out()).containsPattern("turtle3 +%x ".formatted(driver.id(network.address(4))));
     }
 
     @Test

@@ -136,6 +136,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
             return List.of(
                     RepairStep.manual(Action.REPAIR_HOST, "move the lab's folder certs away"),
                     RepairStep.run(Action.RENEW_CERTIFICATE, "certs", "create"),
+                    RepairStep.run(Action.RENEW_CERTIFICATE, "certs", "renew"),
                     RepairStep.run(Action.RESTART, "restart"));
         }
         return names.isEmpty()

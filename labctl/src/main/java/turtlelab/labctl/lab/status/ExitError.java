@@ -15,9 +15,11 @@ public record ExitError(Kind kind, String message) {
         REMOVED("permanently removed from the cluster"),
         DAMAGED_DATA(
                 ExitMarker.DAMAGED_DATA
-                        + "|\\b(wal|walpb|snap): |read wal error|failed to (read|repair) WAL|proto: |unexpected EOF"
+                        + "|(^|: |\\()(wal|walpb|snap|proto): |read wal error|failed to (read|repair) WAL"
+                        + "|cannot use none as id"
                         + "|raft log corrupted|is out of range \\[|missing log entry|found data inconsistency"
                         + "|invalid database|checksum error|file size too small|freepages: |invalid freelist"
+                        + "|Page expected to be"
                         + "|database (snapshot )?file|recover(ing)? (v3 )?backend|failed to unmarshal|unmarshal should never fail"),
         OTHER("");
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExitErrorsTest {
 
@@ -55,5 +57,27 @@ class ExitErrorsTest {
                 .isEmpty();
         assertThat(ExitErrors.find(List.of(START, "Stopped turtled.service."), false))
                 .isEmpty();
+    }
+
+    @Test
+    void aSettingThatEtcdRejectsIsAnErrorAlthoughItIsLoggedAsAWarning() {
+        var json = "{'level':'warn','ts':'03:04:05','msg':'failed to verify flags','error':'why'}";
+        assertThat(find(json.replace('\'', '"'))).contains("failed to verify flags: why");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DAMAGED_DATA | discovery failed: walpb: crc mismatch
+            DAMAGED_DATA | etcdmain: wal: max entry size limit exceeded
+            DAMAGED_DATA | panic: cannot use none as id
+            DAMAGED_DATA | failed to open database: file size too small 5000
+            DISK_ERROR   | failed to open database: permission denied
+            DISK_FULL    | failed to create WAL: no space left on device
+            OTHER        | failed to open WAL: fileutil: file already locked
+            OTHER        | mkdir /proc/wal: no such file or directory
+            OTHER        | discovery failed: cannot fetch cluster info from peer urls
+            """)
+    void onlyAnErrorAboutTheContentOfAFileProvesDamage(ExitError.Kind kind, String message) {
+        assertThat(ExitError.Kind.of(message)).isEqualTo(kind);
     }
 }

@@ -83,8 +83,7 @@ class LabStatusIT {
         assertThat(reports)
                 .extracting(NodeReport::health)
                 .containsExactly(NodeHealth.HEALTHY, NodeHealth.STOPPED, NodeHealth.REMOVED);
-        assertThat(reports.getLast().reason())
-                .isEqualTo("it is not a member of the cluster: run `labctl replace turtle3`");
+        assertThat(reports.getLast().reason()).isEqualTo("it is not a member of the cluster");
     }
 
     @Test

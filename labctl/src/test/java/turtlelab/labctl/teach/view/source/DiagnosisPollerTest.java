@@ -1,0 +1,41 @@
+package turtlelab.labctl.teach.view.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.common.base.RecordingClock;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.lab.diagnosis.Cause;
+import turtlelab.labctl.lab.diagnosis.Finding;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
+import turtlelab.labctl.lab.diagnosis.RepairStep;
+
+class DiagnosisPollerTest {
+    @Test
+    void aCauseIsShownAtItsNodeAndAnnouncedOnce() {
+        var states = new ArrayList<LabEvent>();
+        var notes = new ArrayList<LabEvent>();
+        var node = TestLabs.nodes(1).getFirst();
+        var tracker = new NodeHealthTracker(node.name(), new RecordingClock(), states::addAll);
+        tracker.onStatus(new NodeStatus(1, 1, 4, 9, 9, 5, false, "3.5.30", false, false, 0), Optional.of(node.name()));
+        var nodes = Map.of(node.name(), tracker);
+        var finding = new Finding(Cause.DATA_DIVERGED, true, Optional.of(node), "it differs", List.of());
+        var step = new RepairStep(RepairStep.Action.REPLACE, List.of("replace", node.name()), "", RepairStep.Loss.NONE);
+        var diagnosis = new LabDiagnosis(List.of(finding), List.of(step), List.of());
+        var poller = new DiagnosisPoller(notes::add);
+
+        poller.show(diagnosis, nodes);
+        poller.show(diagnosis, nodes);
+        assertThat(states).endsWith(new LabEvent.Node(node.name(), LabEvent.Health.UNHEALTHY, "it differs"));
+        assertThat(notes).singleElement().asString().contains("it differs", "`labctl replace turtle1`");
+
+        poller.show(LabDiagnosis.NONE, nodes);
+        assertThat(states).endsWith(new LabEvent.Node(node.name(), LabEvent.Health.HEALTHY, ""));
+    }
+}
