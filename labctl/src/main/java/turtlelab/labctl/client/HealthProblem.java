@@ -18,13 +18,13 @@ public record HealthProblem(Kind kind, String text) {
     }
 
     /** Reads the field {@code reason} of {@code /health}, which etcd 3.4 leaves empty. */
-    static HealthProblem ofReason(String reason) {
+    static HealthProblem of(String reason, String response) {
         var kind = switch (reason) {
             case "ALARM NOSPACE" -> Kind.NO_SPACE;
             case "ALARM CORRUPT" -> Kind.CORRUPT_ALARM;
             case "RAFT NO LEADER" -> Kind.NO_LEADER;
             default -> reason.startsWith("ALARM CORRUPT: ") ? Kind.OWN_DATA_CORRUPT : Kind.READ_FAILED;
         };
-        return new HealthProblem(kind, "it says it is not healthy" + (reason.isEmpty() ? "" : ": " + reason));
+        return new HealthProblem(kind, "it says it is not healthy: " + response);
     }
 }

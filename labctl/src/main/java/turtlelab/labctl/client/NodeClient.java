@@ -121,7 +121,7 @@ public final class NodeClient {
             }
             try {
                 var problem = new V3HealthCheck(anonymous()).findProblem(ignoresSpace);
-                return problem.isEmpty() ? Optional.empty() : Optional.of(HealthProblem.ofReason(problem));
+                return problem.isEmpty() ? Optional.empty() : Optional.of(HealthProblem.of(problem, problem));
             } catch (GatewayException e) {
                 // With authentication on, only /health tells the alarms without a login.
                 return e.isDenied()
@@ -136,7 +136,7 @@ public final class NodeClient {
         var json = Json.read(body);
         return json.path("health").asBoolean(false)
                 ? Optional.empty()
-                : Optional.of(HealthProblem.ofReason(json.path("reason").asText(body.strip())));
+                : Optional.of(HealthProblem.of(json.path("reason").asText(), body.strip()));
     }
 
     /** Succeeds only if the node can serve a linearizable read. */

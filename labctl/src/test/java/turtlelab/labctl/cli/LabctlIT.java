@@ -92,7 +92,7 @@ class LabctlIT {
         assertThat(labctl("status", "turtle3").exitCode()).isEqualTo(5);
         assertThat(status.out())
                 .containsPattern("turtle3 .* removed ")
-                .contains("turtle3: it is not a member of the cluster: run `labctl replace turtle3`");
+                .contains("turtle3: it is not a member of the cluster", "fix: run `labctl replace turtle3`");
         driver.outcasts.add("turtle3");
         assertThat(labctl("up").out()).contains("healthy: turtle1, turtle2 run etcd, turtle1 ");
     }

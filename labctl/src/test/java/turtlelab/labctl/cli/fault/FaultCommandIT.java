@@ -40,7 +40,7 @@ class FaultCommandIT {
     void anotherLabctlSeesTheFaultAndDownLeavesNothingOfIt() {
         labctl("fault add kill turtle2");
         assertThat(labctl("status").out()).contains("stopped", "fault 1: kill turtle2, until healed");
-        assertThat(labctl("status --json").out()).containsOnlyOnce("kill turtle2");
+        assertThat(labctl("status --json").out()).containsOnlyOnce("\"kill turtle2\"");
         labctl("down");
         assertThat(folder.resolve(".lab")).doesNotExist();
     }
