@@ -128,6 +128,16 @@ public final class FaultInjector {
         }
     }
 
+    /** Ends the faults that have damaged data, without replacing any node, once all nodes have new data. */
+    public void discardDamage() throws InterruptedException {
+        if (store.read().faults().isEmpty()) {
+            return;
+        }
+        try (var _ = FaultLock.acquire(lab)) {
+            store.change(all -> all.filter(it -> it.kind().effect() != FaultKind.Effect.DAMAGE));
+        }
+    }
+
     /** Ends all faults, also hidden ones, without starting or replacing any node. */
     void discardAll() throws InterruptedException {
         if (store.read().faults().isEmpty()) {

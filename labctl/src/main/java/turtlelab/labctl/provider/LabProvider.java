@@ -19,7 +19,6 @@ import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
-import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LabSpec;
@@ -155,8 +154,8 @@ public final class LabProvider {
     /** Makes the lab's nodes a new cluster with this data, and moves their old data aside. */
     public void recover(RecoverySource source) throws InterruptedException {
         new RecoverAction(lab, progress, timeout).run(source);
+        faults.discardDamage();
         start(lab.spec().nodes());
-        faults.heal(it -> it.kind().effect() == FaultKind.Effect.DAMAGE); // only ends them: their nodes are healthy
     }
 
     /** Gives one stopped node a copy of a restored data dir, and keeps its old data. */

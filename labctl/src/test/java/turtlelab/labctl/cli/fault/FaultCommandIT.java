@@ -37,6 +37,17 @@ class FaultCommandIT {
     }
 
     @Test
+    void aNewClusterEndsTheFaultsThatDamagedTheOldOne() {
+        assertThat(labctl("fault add wipe all --force").err()).contains("too few members are left");
+
+        var restart = labctl("restart --empty");
+
+        assertThat(restart.exitCode()).as(restart.err()).isZero();
+        labctl("stop turtle1");
+        assertThat(labctl("status").out()).doesNotContain("wipe all");
+    }
+
+    @Test
     void anotherLabctlSeesTheFaultAndDownLeavesNothingOfIt() {
         labctl("fault add kill turtle2");
         assertThat(labctl("status").out()).contains("stopped", "fault 1: kill turtle2, until healed");
