@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.features.fixture.GoldenFiles;
 
-/** Exit codes, JSON, stored files and Gherkin steps as recorded from versions 0.1.0, 0.1.1 and 0.2.0. */
+/** Exit codes, JSON, stored files and Gherkin steps as recorded from versions 0.1.0 to 0.3.0. */
 @UsesFixedAddresses // a stored lab has the addresses with which it was recorded
 class CompatibilityIT {
 
@@ -62,6 +63,52 @@ class CompatibilityIT {
         }
     }
 
+    @Test
+    void anUnhealthyLabKeepsItsExitCodesAndJson() throws Exception {
+        try (var lab = new CommandLineLab(folder)) {
+            lab.export("LAB_SEAT", "3");
+            GoldenFiles.replay(
+                    GoldenFiles.path("dc4735ab", "live.jsonl"), lab, Set.of("health", "role", "isHealthy")::contains);
+        }
+    }
+
+    @Test
+    void aStoredLabOnASharedAddressStartsWithItsPortsAndKeys() throws Exception {
+        try (var lab = new CommandLineLab(folder)) {
+            lab.export("LAB_SEAT", "3");
+            GoldenFiles.unpack(GoldenFiles.path("dc4735ab", "shared-loopback.zip"), folder);
+            for (var node : List.of("turtle1", "turtle2", "turtle3")) {
+                var conf = folder.resolve(".lab-3", node, "turtled.conf");
+                Files.writeString(conf, Files.readString(conf).replace("{folder}", folder.toString()));
+            }
+            var exact = Set.of("ETCDCTL_ENDPOINTS", "clientUrl", "id", "clusterId", "health", "voting", "quorum");
+
+            GoldenFiles.replay(GoldenFiles.path("dc4735ab", "shared-loopback.jsonl"), lab, exact::contains);
+
+            assertThat(lab.succeed("ctl get colour")).contains("colour\nred\n");
+        }
+    }
+
+    @Test
+    void theReplayScriptOfAFailureStillRuns() throws Exception {
+        Files.copy(GoldenFiles.path("dc4735ab", "faults.yaml"), folder.resolve("faults.yaml"));
+        Files.writeString(folder.resolve("replay.feature"), """
+            Feature: Replay
+              Scenario: Faults of nodes and of a process
+                Given a healthy cluster of 3 nodes
+                And I start "tail -f /dev/null" as app
+                When the fault script "faults.yaml" is run
+            """);
+
+        assertThat(new CommandLineLab(folder).succeed("test --no-html replay.feature"))
+                .containsSubsequence(
+                        "delay leader 20ms --jitter 5ms",
+                        "isolate app --one-way out",
+                        "pause app",
+                        "stop app",
+                        "kill follower");
+    }
+
     private CommandLineLab openStored(String commit) throws IOException {
         var lab = new CommandLineLab(folder);
         GoldenFiles.unpack(GoldenFiles.path(commit, "stored.zip"), folder);
@@ -77,7 +124,7 @@ class CompatibilityIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8"})
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab"})
     void everyGherkinStepIsStillDefined(String commit) throws IOException {
         var steps = new ArrayList<String>();
         for (var type : ReflectionSupport.findAllClassesInPackage("turtlelab.features", _ -> true, _ -> true)) {

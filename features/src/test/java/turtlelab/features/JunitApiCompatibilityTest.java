@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.junit.TurtleCluster;
 
-/** The extension's methods of versions 0.1.1 and 0.2.0, with the signatures that compiled tests link to. */
+/** The extension's methods of versions 0.1.1 to 0.3.0, with the signatures that compiled tests link to. */
 class JunitApiCompatibilityTest {
 
     @Test

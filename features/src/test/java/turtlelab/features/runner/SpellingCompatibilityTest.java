@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.features.fixture.GoldenFiles;
 
-/** The derived spellings of the steps of version 0.2.0, such as "node" for "turtle". Never edit the golden file. */
+/** The derived spellings of the steps since 0.2.0, such as "node" for "turtle". Never edit the golden files. */
 class SpellingCompatibilityTest {
 
-    @Test
-    void everySpellingIsStillDefined() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"d72d6ad8", "dc4735ab"})
+    void everySpellingIsStillDefined(String commit) throws IOException {
         var defined = new ArrayList<String>();
         for (var method : StepCatalog.methods().toList()) {
             for (var step : StepCatalog.patterns(method)) {
@@ -22,7 +24,7 @@ class SpellingCompatibilityTest {
             }
         }
 
-        assertThat(Files.readAllLines(GoldenFiles.path("d72d6ad8", "step-spellings.txt")))
+        assertThat(Files.readAllLines(GoldenFiles.path(commit, "step-spellings.txt")))
                 .isNotEmpty()
                 .isSubsetOf(defined);
     }

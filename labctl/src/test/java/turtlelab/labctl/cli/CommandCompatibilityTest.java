@@ -11,13 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Every command and option of versions 0.1.0, 0.1.1 and 0.2.0 is still accepted. Never edit the golden
- * files.
- */
+/** Every command and option since version 0.1.0 is still accepted. Never edit the golden files. */
 class CommandCompatibilityTest {
     @ParameterizedTest
-    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8"})
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab"})
     void everyRecordedCommandAndOptionExists(String commit, @TempDir Path folder) throws IOException {
         var labctl = new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
         var golden = Files.readAllLines(Path.of("src/test/resources/compatibility", commit + "-commands.txt"));

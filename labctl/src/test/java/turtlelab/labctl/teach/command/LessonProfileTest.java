@@ -120,7 +120,14 @@ class LessonProfileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"77229422-lessons.zip", "d72d6ad8-lessons.zip", "d72d6ad8-incidents.zip"})
+    @ValueSource(
+            strings = {
+                "77229422-lessons.zip",
+                "d72d6ad8-lessons.zip",
+                "d72d6ad8-incidents.zip",
+                "dc4735ab-lessons.zip",
+                "dc4735ab-incidents.zip"
+            })
     void thoseOfEarlierVersionsAreAllowed(String archive) throws IOException {
         try (var zip = FileSystems.newFileSystem(Path.of("src/test/resources/compatibility", archive))) {
             assertThat(LessonCatalog.at(zip.getPath("/")).sources())

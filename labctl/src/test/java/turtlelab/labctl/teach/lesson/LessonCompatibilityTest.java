@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,17 +23,18 @@ class LessonCompatibilityTest {
     private static final Path GOLDEN = Path.of("src/test/resources/compatibility");
 
     @ParameterizedTest
-    @CsvSource({"77229422, 29", "d72d6ad8, 41"})
+    @CsvSource({"77229422, 29", "d72d6ad8, 41", "dc4735ab, 41"})
     void everyLessonFileStillLoads(String commit, int count) throws IOException {
         assertThat(read(commit + "-lessons.zip").sources())
                 .hasSize(count)
                 .allSatisfy(it -> assertThat(it.parse().steps()).isNotEmpty());
     }
 
-    @Test
-    void everyIncidentFileStillLoads() throws IOException {
-        assertThat(read("d72d6ad8-incidents.zip").sources())
-                .hasSize(8)
+    @ParameterizedTest
+    @CsvSource({"d72d6ad8, 8", "dc4735ab, 8"})
+    void everyIncidentFileStillLoads(String commit, int count) throws IOException {
+        assertThat(read(commit + "-incidents.zip").sources())
+                .hasSize(count)
                 .allSatisfy(
                         it -> assertThat(it.parseIncident().lesson().steps()).isNotEmpty());
     }

@@ -17,7 +17,8 @@ class EarlierBuildIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip", "d72d6ad8.zip"})
+    @ValueSource(
+            strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip", "d72d6ad8.zip", "dc4735ab.zip"})
     void aNodeStartsFromItsDataDir(String archive) throws Exception {
         try (var node = new TestNode(folder, TestNetwork.allocate(), 1)) {
             SnapshotFixtures.unpack(archive, folder);
@@ -27,7 +28,8 @@ class EarlierBuildIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip", "d72d6ad8.zip"})
+    @ValueSource(
+            strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip", "d72d6ad8.zip", "dc4735ab.zip"})
     void itsSnapshotIsRestored(String archive) throws Exception {
         try (var node = new TestNode(folder, TestNetwork.allocate(), 2)) {
             var file = SnapshotFixtures.unpack(archive, folder);
