@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Spelling;
+import turtlelab.labctl.fault.model.FaultKind;
 
 /** A source of suggestions for mistyped commands, and for command names from other tools. */
 final class CommandSuggestions {
@@ -15,7 +16,7 @@ final class CommandSuggestions {
     private static final Map<String, String> SYNONYMS = Map.ofEntries(
             entry("list ls ps nodes info show health", "status"),
             entry("create run launch raise boot begin", "up"),
-            entry("destroy delete rm clean teardown", "down"),
+            entry("destroy delete remove rm clean teardown", "down"),
             entry("log tail", "logs"),
             entry("crash", "kill"),
             entry("halt shutdown quit", "stop"),
@@ -39,9 +40,25 @@ final class CommandSuggestions {
                 .filter(commands::contains)
                 .findFirst()
                 .map(command -> command.equals(CtlCommand.NAME) ? command + " " + word : command)
+                .or(() -> faultCommand(word, commands))
                 .or(() -> commands.stream()
                         .filter(command -> isTypoOf(word, command))
                         .findFirst());
+    }
+
+    /** The way to inject or heal a fault, from the commands of labctl or from those of {@code labctl fault}. */
+    private static Optional<String> faultCommand(String word, Collection<String> commands) {
+        if (!commands.contains("fault") && !commands.contains("heal")) {
+            return Optional.empty();
+        }
+        var group = commands.contains("fault") ? "fault " : "";
+        boolean isKind =
+                Arrays.stream(FaultKind.values()).anyMatch(it -> it.label().equals(word));
+        return switch (word) {
+            case "heal" -> Optional.of(group + "heal");
+            case "inject" -> Optional.of(group + "add");
+            default -> isKind ? Optional.of(group + "add " + word) : Optional.empty();
+        };
     }
 
     /** The same letters in another order, or one letter too many, too few or wrong. */

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.MissingParameterException;
@@ -13,6 +14,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** A formatter of command-line usage errors that suggests the correct usage. */
 record UsageErrorHandler(ParameterException failure) {
+    private static final String DOWN = "labctl down";
+
+    /** The words that other tools take for the whole lab, as in {@code kind delete cluster}. */
+    private static final Set<String> WHOLE_LAB = Set.of("all", "cluster", "lab");
+
+    private static final String ONE_NODE = "\n`labctl stop NODE` stops one node."
+            + " `labctl ctl member remove ID` removes its member, and `labctl status` shows the IDs.";
 
     /** The command name, the error, and a pointer to the help. */
     List<String> lines() {
@@ -25,8 +33,9 @@ record UsageErrorHandler(ParameterException failure) {
     private String describe(CommandSpec command) {
         return switch (failure) {
             case UnmatchedArgumentException e
-            when !command.subcommands().isEmpty() ->
-                unknownCommand(command, e.getUnmatched().getFirst());
+            when !command.subcommands().isEmpty() -> unknownCommand(command, e.getUnmatched());
+            case UnmatchedArgumentException e
+            when command.qualifiedName().equals(DOWN) && !e.isUnknownOption() -> unexpected(e) + ONE_NODE;
             case UnmatchedArgumentException e -> unexpected(e);
             case MissingParameterException e when !isValueMissing() -> missing(command, e);
             default -> other(command);
@@ -35,7 +44,7 @@ record UsageErrorHandler(ParameterException failure) {
 
     private String other(CommandSpec command) {
         if (message().startsWith("Unknown subcommand")) { // as the argument of help
-            return unknownCommand(command, failure.getValue());
+            return unknownCommand(command, List.of(failure.getValue()));
         }
         return message().equals("Missing required subcommand")
                 ? "a command is missing: "
@@ -47,15 +56,23 @@ record UsageErrorHandler(ParameterException failure) {
         return String.valueOf(failure.getMessage());
     }
 
-    private static String unknownCommand(CommandSpec command, String token) {
+    private static String unknownCommand(CommandSpec command, List<String> words) {
+        var token = words.getFirst();
         if (token.startsWith("-")) {
             return "no command before " + token;
         }
-        var suggestion = CommandSuggestions.nearest(token, command.subcommands().keySet());
-        return "there is no command '%s'".formatted(token)
-                + suggestion
-                        .map(it -> "; did you mean `" + command.qualifiedName() + " " + it + "`?")
-                        .orElse("");
+        var unknown = "there is no command '%s'".formatted(token);
+        var nearest = CommandSuggestions.nearest(token, command.subcommands().keySet());
+        if (nearest.isEmpty()) {
+            return unknown;
+        }
+        var suggestion = command.qualifiedName() + " " + nearest.get();
+        var question = "%s; did you mean `%s`?".formatted(unknown, suggestion);
+        if (!suggestion.equals(DOWN)) {
+            return question;
+        }
+        boolean namesNode = words.stream().skip(1).anyMatch(it -> !it.startsWith("-") && !WHOLE_LAB.contains(it));
+        return namesNode ? unknown + ONE_NODE : question + "\nIt deletes every node, with its data.";
     }
 
     private static String unexpected(UnmatchedArgumentException e) {

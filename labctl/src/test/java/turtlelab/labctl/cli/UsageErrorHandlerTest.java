@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 
@@ -39,7 +40,11 @@ class UsageErrorHandlerTest {
         "dwon, down",
         "log, logs",
         "member, ctl member",
-        "get, ctl get"
+        "get, ctl get",
+        "heal, fault heal",
+        "inject, fault add",
+        "partition, fault add partition",
+        "corrupt-wal, fault add corrupt-wal"
     })
     void aSynonymGetsASuggestion(String word, String command) {
         var call = labctl(word);
@@ -62,5 +67,31 @@ class UsageErrorHandlerTest {
     void extraArgumentsAndUnknownOptionsAreReported() {
         assertThat(labctl("down", "now").err()).contains("labctl down: unexpected argument 'now'");
         assertThat(labctl("down", "--tmeout=3").err()).contains("there is no option --tmeout=3");
+    }
+
+    @Test
+    void aKindOfFaultWithoutAddGetsASuggestion() {
+        assertThat(labctl("fault", "isolate", "leader").err()).contains("`labctl fault add isolate`?");
+        assertThat(labctl("dns", "isolate").err()).doesNotContain("did you mean");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm turtle2", "rm -f turtle2", "delete leader", "remove a b", "destroy a", "dwon a"})
+    void removingOneNodeNeverLeadsToDeletingTheLab(String line) {
+        var call = labctl(line.split(" ", -1));
+
+        assertThat(call.exitCode()).isEqualTo(1);
+        assertThat(call.err()).contains("`labctl ctl member remove ID`").doesNotContain("labctl down");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm", "remove --all", "delete cluster"})
+    void aSuggestionOfDownSaysWhatItDeletes(String line) {
+        assertThat(labctl(line.split(" ", -1)).err()).contains("`labctl down`?", "deletes every node");
+    }
+
+    @Test
+    void downWithANodeNamesTheCommandsForOneNode() {
+        assertThat(labctl("down", "turtle2").err()).contains("`labctl stop NODE`", "`labctl ctl member remove ID`");
     }
 }
