@@ -2,6 +2,7 @@ package turtlelab.labctl.provider;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
@@ -51,7 +52,11 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     /** The existing lab, if any. */
     public Optional<LiveLab> find() {
-        return location.folder().recorded().map(this::checked).or(this::adopt).map(this::live);
+        return location.folder()
+                .recorded()
+                .map(it -> checked(it, Conflict::refuse))
+                .or(this::adopt)
+                .map(this::live);
     }
 
     /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
@@ -70,12 +75,21 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     /** The existing lab, or else the one that the file and the options describe. */
     public LiveLab planned(Optional<Integer> count) {
-        var existing = location.folder().recorded().map(this::checked);
-        existing.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it)));
+        return planned(count, Conflict::refuse);
+    }
+
+    /** The lab for a command that creates it. A conflict with an existing lab also says how to replace that lab. */
+    public LiveLab toCreate(Optional<Integer> count) {
+        return planned(count, Conflict::refuseCreation);
+    }
+
+    private LiveLab planned(Optional<Integer> count, Function<Conflict, LabException> refusal) {
+        var existing = location.folder().recorded().map(it -> checked(it, refusal));
+        existing.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it, refusal)));
         if (existing.isEmpty()) {
             session.seat().ifPresent(session.registry()::checkFree);
         }
-        return live(existing.orElseGet(() -> describe(count)));
+        return live(existing.orElseGet(() -> describe(count, refusal)));
     }
 
     /** Whether this folder has Vagrant machines that are not this lab's. */
@@ -90,6 +104,10 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     /** The lab of the file, the environment and the options, even if another one exists. */
     public LabSpec describe(Optional<Integer> count) {
+        return describe(count, Conflict::refuse);
+    }
+
+    private LabSpec describe(Optional<Integer> count, Function<Conflict, LabException> refusal) {
         var lab = location.spec();
         if (location.machines().isPresent()) {
             lab = lab.withDriver(VagrantDriver.NAME);
@@ -106,7 +124,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         }
         var nodes = count.or(this::turtles);
         if (location.machines().flatMap(VagrantFolder::variables).isPresent() && count.isPresent()) {
-            checkCount(turtles().map(lab::withNodes).orElse(lab), count.get());
+            checkCount(turtles().map(lab::withNodes).orElse(lab), count.get(), refusal);
         }
         lab = nodes.isPresent() ? lab.withNodes(nodes.get()) : lab;
         var seat = session.seat();
@@ -133,29 +151,43 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         return Optional.ofNullable(turtles).map(Integer::valueOf);
     }
 
-    private LabSpec checked(LabSpec existing) {
+    private LabSpec checked(LabSpec existing, Function<Conflict, LabException> refusal) {
         if (engine.isPresent() && engine.get() != existing.engine()) {
-            throw LabException.refused(conflict("engine " + existing.engine()).getMessage()
-                    + ". To keep the keys, run `labctl ctl snapshot save FILE` before,"
-                    + " and `labctl up --from FILE` after");
+            throw refusal.apply(new Conflict("engine " + existing.engine(), "--engine"));
         }
         if (driver.isPresent() && !driver.get().equals(existing.driver())) {
-            throw conflict("driver " + existing.driver());
+            throw refusal.apply(new Conflict("driver " + existing.driver(), "--driver"));
         }
 
         return existing;
     }
 
-    private static void checkCount(LabSpec existing, int count) {
+    private static void checkCount(LabSpec existing, int count, Function<Conflict, LabException> refusal) {
         if (existing.nodes().size() != count) {
-            throw conflict("%d nodes".formatted(existing.nodes().size()));
+            throw refusal.apply(new Conflict(existing.nodes().size() + " nodes", "the number of nodes"));
         }
     }
 
-    /** The error for an option that conflicts with the existing lab. */
-    public static LabException conflict(String how) {
-        return LabException.refused(
-                "this lab was created with %s: run `labctl down` first, which removes its data".formatted(how));
+    /**
+     * An option that contradicts the existing lab.
+     *
+     * @param actual what the lab was created with
+     */
+    public record Conflict(String actual, String option) {
+        LabException refuse() {
+            return LabException.refused(describe());
+        }
+
+        /** The error of a command that creates labs, whose user may want a different lab. */
+        public LabException refuseCreation() {
+            return LabException.refused(
+                    describe() + ". To replace the lab, save its keys with `labctl ctl snapshot save FILE`,"
+                            + " delete it with `labctl down`, and repeat this command with --from FILE");
+        }
+
+        private String describe() {
+            return "this lab was created with %s: leave out %s".formatted(actual, option);
+        }
     }
 
     private LiveLab live(LabSpec lab) {

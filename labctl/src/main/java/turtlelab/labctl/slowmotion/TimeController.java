@@ -219,12 +219,13 @@ public record TimeController(LiveLab lab, boolean isVisible) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
+            var daemon = lab.faultDaemon().process();
+            var kill =
+                    daemon.map(it -> "`kill -9 %d`, then ".formatted(it.pid())).orElse("");
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "the lab's fault daemon, which controls its clock, does not respond (%s): run `%s`"
-                            .formatted(
-                                    IoErrors.describe(e),
-                                    lab.faultDaemon().isRunning() ? "labctl down && labctl up" : "labctl up"),
+                    "the lab's fault daemon, which controls its clock, does not respond (%s): run %s`labctl up`"
+                            .formatted(IoErrors.describe(e), kill),
                     e);
         }
     }

@@ -86,7 +86,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.7,"
+            description = "Begin a new lab with the data of a snapshot, of turtled or of etcd,"
                     + " or of a stopped etcd's member/snap/db.")
     private @Nullable Path from;
 
@@ -145,7 +145,7 @@ public final class UpCommand implements Callable<Integer> {
             return lab;
         }
         if (lab.folder().isRecorded()) {
-            throw LabFinder.conflict("plain HTTP");
+            throw new LabFinder.Conflict("plain HTTP", "--tls").refuseCreation();
         }
         return lab.withSpec(lab.spec().withTls(true));
     }

@@ -158,7 +158,7 @@ public final class LabOptions {
      *     count
      */
     public LiveLab toCreate(Optional<Integer> count) {
-        var lab = planned(count);
+        var lab = warnOfOtherMachines(finder().toCreate(count));
         if (folder().recorded().isEmpty()) {
             if (finder().hasOtherMachines(lab.spec())) {
                 throw LabException.refused("this folder has Vagrant machines: `labctl start` starts them,"
