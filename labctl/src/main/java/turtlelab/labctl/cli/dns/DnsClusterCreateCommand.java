@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.DurationConverter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
@@ -56,8 +57,9 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
 
     @Option(
             names = "--dns-timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "600",
+            paramLabel = "DURATION",
+            converter = DurationConverter.WholeSeconds.class,
+            defaultValue = "600s",
             description = "How long to wait for DNS (default: ${DEFAULT-VALUE}).")
     private long dnsTimeout = 600;
 

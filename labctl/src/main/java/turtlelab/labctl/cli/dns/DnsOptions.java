@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.common.discovery.dns.Dns;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.labctl.cli.support.DurationConverter;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DefaultNameServer;
@@ -71,8 +72,9 @@ public final class DnsOptions {
 
     @Option(
             names = "--ttl",
-            paramLabel = "SECONDS",
-            defaultValue = "5",
+            paramLabel = "DURATION",
+            converter = DurationConverter.WholeSeconds.class,
+            defaultValue = "5s",
             description = "How long resolvers may cache records (default: ${DEFAULT-VALUE}).")
     private long ttl = 5;
 

@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.DurationConverter;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
@@ -59,8 +60,9 @@ final class DnsServeCommand implements Callable<Integer> {
 
     @Option(
             names = "--negative-ttl",
-            paramLabel = "SECONDS",
-            defaultValue = "5",
+            paramLabel = "DURATION",
+            converter = DurationConverter.WholeSeconds.class,
+            defaultValue = "5s",
             description = "How long resolvers may cache negative responses.")
     private long negativeTtl = 5;
 

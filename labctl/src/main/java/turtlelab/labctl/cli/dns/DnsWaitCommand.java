@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.labctl.cli.support.DurationConverter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
@@ -51,15 +52,17 @@ final class DnsWaitCommand implements Callable<Integer> {
 
     @Option(
             names = "--interval",
-            paramLabel = "SECONDS",
-            description = "Time between queries (default: the TTL, 5 at most).")
+            paramLabel = "DURATION",
+            converter = DurationConverter.WholeSeconds.class,
+            description = "Time between queries (default: the TTL, 5s at most).")
     private Optional<Long> interval = Optional.empty();
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "600",
-            description = "Give up after this many seconds (default: ${DEFAULT-VALUE}).")
+            paramLabel = "DURATION",
+            converter = DurationConverter.WholeSeconds.class,
+            defaultValue = "600s",
+            description = "Give up after this long (default: ${DEFAULT-VALUE}).")
     private long timeout = 600;
 
     @Override

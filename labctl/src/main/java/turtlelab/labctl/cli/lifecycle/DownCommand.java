@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.local.OrphanedNodes;
+import turtlelab.labctl.cli.support.DurationConverter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.lab.LiveLab;
@@ -31,10 +32,11 @@ public final class DownCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "10",
-            description = "Kill nodes that have not exited after this many seconds (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            defaultValue = "10s",
+            description = "Kill nodes that have not exited after this long (default: ${DEFAULT-VALUE}).")
+    private Duration timeout = Duration.ZERO;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -63,7 +65,7 @@ public final class DownCommand implements Callable<Integer> {
         var session = options.session();
         try (var progress = session.progress(INTERRUPT_HINT)) {
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
-            new LabProvider(lab, progress, Duration.ofSeconds(seconds)).destroy();
+            new LabProvider(lab, progress, timeout).destroy();
         }
     }
 }

@@ -11,11 +11,12 @@ public final class TimeoutOption {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "Give up after this many seconds (default: 60; on machines 240).")
-    private Optional<Integer> seconds = Optional.empty();
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "Give up after this long (default: 60s; on machines 4m).")
+    private Optional<Duration> limit = Optional.empty();
 
     public Duration limit(LiveLab lab) {
-        return seconds.map(Duration::ofSeconds).orElseGet(() -> LabProvider.defaultTimeout(lab));
+        return limit.orElseGet(() -> LabProvider.defaultTimeout(lab));
     }
 }
