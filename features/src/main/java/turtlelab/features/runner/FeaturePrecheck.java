@@ -36,6 +36,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     private final OwnSteps ownSteps = new OwnSteps();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<String> ignoredLines = new LinkedHashSet<>();
     private StepUsageCheck usage;
     private int scenarios;
 
@@ -69,6 +70,8 @@ final class FeaturePrecheck implements ConcurrentEventListener {
             problems.add(e.getMessage()
                     + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
         }
+        // An ignored line may be the cause of the other problems.
+        (problems.isEmpty() && scenarios > 0 && !strictness.strict() ? warnings : problems).addAll(ignoredLines);
         if (strictness.failOnWarning()) {
             problems.addAll(warnings);
         }
@@ -91,8 +94,9 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         }
         for (var error : errors) {
             var location = locations.of(URI.create(file.group(1)), Integer.parseInt(error.group(1)));
-            problems.add(
-                    "%s: syntax error: %s".formatted(location, error.group(2).replace("#", "")));
+            var detail = error.group(2).replace("#", "");
+            problems.add(location + ": "
+                    + (NoBreakSpaces.occurIn(detail) ? NoBreakSpaces.ADVICE : "syntax error: " + detail));
         }
     }
 
@@ -109,6 +113,9 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     }
 
     private void checkEncoding(TestSourceRead event) {
+        for (int line : NoBreakSpaces.findIgnoredLines(event.getSource())) {
+            ignoredLines.add(locations.of(event.getUri(), line) + ": " + NoBreakSpaces.ADVICE);
+        }
         int bad = event.getSource().indexOf('\uFFFD');
         if (bad >= 0) {
             int line = (int) event.getSource().substring(0, bad + 1).lines().count();
@@ -152,6 +159,10 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         if (event.getResult().getStatus() == Status.AMBIGUOUS) {
             problems.add(location + ": ambiguous step: "
                     + event.getResult().getError().getMessage());
+            return;
+        }
+        if (NoBreakSpaces.occurIn(text)) {
+            problems.add(location + ": " + NoBreakSpaces.ADVICE);
             return;
         }
         var nearest = new NearestSteps(ownSteps.afterTheLibrary());

@@ -176,4 +176,33 @@ class FeaturePrecheckIT {
                 .doesNotContain("feature:5", "feature:7");
         assertThat(labctlTest(feature, "--dry-run", "--fail-on-warning")).isEqualTo(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "When~the leader is killed, 4",
+        "When the~leader is killed, 4",
+        "Scenario~Outline: z, 4",
+        "Scenario: z|Given~a healthy lab, 5"
+    })
+    void aNoBreakSpaceIsNamedAsTheCause(String lines, int line) throws IOException {
+        var pasted = lines.replace('~', '\u00A0').replace('|', '\n');
+
+        assertThat(labctlTest(START + pasted, "--dry-run")).isEqualTo(1);
+        assertThat(output.toString(UTF_8)).contains("feature:%d: this line has a no-break space".formatted(line));
+    }
+
+    @Test
+    void aStepThatANoBreakSpaceTurnsIntoADescriptionIsWarnedOf() throws IOException {
+        assertThat(labctlTest(START + "Scenario: z\nGiven\u00A0I run \"true\"\n* a healthy lab", "--dry-run"))
+                .isZero();
+        assertThat(output.toString(UTF_8)).contains("feature:5: this line has a no-break space");
+    }
+
+    @Test
+    void aNoBreakSpaceMayBeData() throws IOException {
+        var steps = "* Ada puts \"a\" = \"1\u00A0m\"\n* I run:\n```\nGiven\u00A0x\n```\n";
+
+        assertThat(labctlTest(START + steps, "--dry-run")).isZero();
+        assertThat(output.toString(UTF_8)).doesNotContain("no-break");
+    }
 }
