@@ -77,7 +77,7 @@ public final class RunProcesses implements Ability, HasTeardown {
 
     public void pause(String name) {
         ProcessGroup.skipWithoutSignals("pausing a process");
-        beginOutage("pause", name);
+        beginOutage("pause", name, FaultSpan.Effect.PROCESS_PAUSE);
         named(name).group().signal(Signal.STOP);
     }
 
@@ -89,7 +89,7 @@ public final class RunProcesses implements Ability, HasTeardown {
     /** Sends SIGTERM, and fails unless all its processes exit in time. */
     public void stop(String name) {
         ProcessGroup.skipWithoutSignals("stopping a process");
-        beginOutage(FaultScript.STOP, name);
+        beginOutage(FaultScript.STOP, name, FaultSpan.Effect.OTHER);
         var group = expectExit(name);
         if (!group.terminate(BackgroundProcess.STOP_TIMEOUT)) {
             group.close();
@@ -98,7 +98,7 @@ public final class RunProcesses implements Ability, HasTeardown {
     }
 
     public void kill(String name) {
-        beginOutage("kill", name);
+        beginOutage("kill", name, FaultSpan.Effect.OTHER);
         expectExit(name).close();
     }
 
@@ -120,10 +120,11 @@ public final class RunProcesses implements Ability, HasTeardown {
         return process.group();
     }
 
-    private void beginOutage(String verb, String name) {
+    private void beginOutage(String verb, String name, FaultSpan.Effect effect) {
         markFault();
         endOutage(name);
         var fault = new FaultSpan(
+                effect,
                 verb + " " + name,
                 verb + " " + named(name).client(),
                 List.of(name),

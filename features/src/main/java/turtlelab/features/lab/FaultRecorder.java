@@ -123,7 +123,10 @@ final class FaultRecorder {
             case RING -> fault.kind().label();
             default -> fault.words();
         };
+        boolean isFastClock =
+                fault.kind() == FaultKind.CLOCK_DRIFT && fault.dose().amount() > 0;
         lastNumber = timeline.addFault(new FaultSpan(
+                isFastClock ? FaultSpan.Effect.FAST_CLOCK : FaultSpan.Effect.OTHER,
                 fault.words(),
                 script,
                 lanesOf(fault),
@@ -172,7 +175,10 @@ final class FaultRecorder {
 
     private void addOutage(String verb, String node, Duration at) {
         var words = verb + " " + node;
-        outages.put(node, timeline.addFault(new FaultSpan(words, words, List.of(node), at, Optional.empty())));
+        outages.put(
+                node,
+                timeline.addFault(
+                        new FaultSpan(FaultSpan.Effect.OTHER, words, words, List.of(node), at, Optional.empty())));
     }
 
     /** Records that a node runs again, or is about to. */

@@ -13,9 +13,27 @@ import java.util.Optional;
  * @param lanes the nodes and processes that it affected
  * @param to empty while it is active; equal to {@code from} for a fault that has no duration
  */
-public record FaultSpan(String words, String script, List<String> lanes, Duration from, Optional<Duration> to) {
+public record FaultSpan(
+        Effect effect, String words, String script, List<String> lanes, Duration from, Optional<Duration> to) {
+    /** The effects that can end a lease before its holder can know. */
+    public enum Effect {
+        PROCESS_PAUSE,
+        FAST_CLOCK,
+        OTHER
+    }
+
+    /** Whether it can end the lease of this process without the process noticing in time. */
+    boolean isUnnoticeableBy(String process) {
+        return switch (effect) {
+            case PROCESS_PAUSE -> lanes.contains(process);
+            case FAST_CLOCK -> true;
+            case OTHER -> false;
+        };
+    }
+
     FaultSpan endingAt(Duration end) {
-        return new FaultSpan(words, script, lanes, from, Optional.of(Collections.max(List.of(from.plusNanos(1), end))));
+        return new FaultSpan(
+                effect, words, script, lanes, from, Optional.of(Collections.max(List.of(from.plusNanos(1), end))));
     }
 
     boolean isInstant() {

@@ -91,9 +91,7 @@ public record StateInvariants(Timeline timeline, List<String> processes, Process
         endsFirst.end().ifPresent(lines::add);
         var details = TimelineText.cite(lines);
         for (var fault : timeline.faults()) {
-            boolean isUnnoticeable = fault.words().equals("pause " + lanes.getFirst())
-                    || fault.words().matches("clock-drift \\S+ [+\\d].*");
-            if (isUnnoticeable && fault.overlaps(from, from)) {
+            if (fault.isUnnoticeableBy(lanes.getFirst()) && fault.overlaps(from, from)) {
                 details += "\nNo process can notice `%s` in time: protect its writes with a fencing token."
                         .formatted(fault.words());
             }

@@ -104,7 +104,8 @@ public final class Timeline {
 
     /** Replaces the form that a fault has in a script. */
     public synchronized void setScript(int number, String script) {
-        faults.computeIfPresent(number, (_, it) -> new FaultSpan(it.words(), script, it.lanes(), it.from(), it.to()));
+        faults.computeIfPresent(
+                number, (_, it) -> new FaultSpan(it.effect(), it.words(), script, it.lanes(), it.from(), it.to()));
     }
 
     public synchronized List<FaultSpan> faults() {

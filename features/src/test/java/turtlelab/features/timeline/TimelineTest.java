@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.Clock;
 import turtlelab.features.process.LineRecorder;
 import turtlelab.labctl.fault.schedule.ScriptParser;
@@ -49,8 +51,13 @@ class TimelineTest {
                 timeline, List.of("first", "second"), new ProcessState("leading", "not leading"), timeline.now());
     }
 
+    private void inject(FaultSpan.Effect effect, String lane) {
+        timeline.addFault(new FaultSpan(effect, "a fault", "", List.of(lane), timeline.now(), Optional.empty()));
+    }
+
     private int inject(String words, String script) {
-        return timeline.addFault(new FaultSpan(words, script, List.of("first"), timeline.now(), Optional.empty()));
+        return timeline.addFault(new FaultSpan(
+                FaultSpan.Effect.OTHER, words, script, List.of("first"), timeline.now(), Optional.empty()));
     }
 
     @Test
@@ -105,7 +112,7 @@ class TimelineTest {
         print(first, "leading");
         leaders().requireNoOverlap();
 
-        inject("pause first", "pause first");
+        inject(FaultSpan.Effect.PROCESS_PAUSE, "first");
         print(new LineRecorder(timeline, "second", "./app"), "leading");
         assertThatThrownBy(leaders()::requireNoOverlap).hasMessageContainingAll("still are", "fencing");
     }
@@ -155,5 +162,24 @@ class TimelineTest {
         assertThat(script)
                 .endsWith("at 500ms: kill leader, for 100ms # kill turtle2\nat 500ms: isolate first, for 2.5s\n");
         assertThat(ScriptParser.parse("replay", script).hasRealClock()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PROCESS_PAUSE, first, true",
+        "PROCESS_PAUSE, second, false",
+        "FAST_CLOCK, turtle1, true",
+        "OTHER, first, false"
+    })
+    void fencingIsAdvisedOnlyForAFaultThatTheOldLeaderCannotNotice(
+            FaultSpan.Effect effect, String lane, boolean isAdvised) {
+        print(first, "leading");
+        inject(effect, lane);
+        print(second, "leading");
+        print(first, "not leading");
+
+        var failure = catchThrowable(leaders()::requireNoOverlap).toString();
+
+        assertThat(failure.contains("fencing token")).as(failure).isEqualTo(isAdvised);
     }
 }
