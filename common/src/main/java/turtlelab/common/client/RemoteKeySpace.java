@@ -17,9 +17,10 @@ public record RemoteKeySpace(GatewayCluster cluster) {
      * @param base64Value keeps bytes that are not text
      * @param created its create revision
      * @param modified its mod revision
+     * @param version the number of its puts since it was created
      * @param lease 0 for none
      */
-    public record Item(String key, String base64Value, long created, long modified, long lease) {
+    public record Item(String key, String base64Value, long created, long modified, long version, long lease) {
 
         public String value() {
             return GatewayJson.decode(base64Value);
@@ -31,6 +32,7 @@ public record RemoteKeySpace(GatewayCluster cluster) {
                     json.path("value").asText(),
                     json.path("create_revision").asLong(),
                     json.path("mod_revision").asLong(),
+                    json.path("version").asLong(),
                     json.path("lease").asLong());
         }
     }

@@ -11,24 +11,26 @@ import java.util.stream.Stream;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.process.RunningEtcdctl;
+import turtlelab.features.process.RunningWatch;
 import turtlelab.labctl.cert.CertSubject;
 
-/** The Screenplay ability to run labctl's etcdctl, including background commands. */
+/** The Screenplay ability to run labctl's etcdctl, including background commands and watches. */
 public final class UseATerminal implements Ability, HasTeardown {
 
     private final ScenarioLabHolder holder;
     private final UseTheApi api;
     private final Map<Task, RunningEtcdctl> running = new LinkedHashMap<>();
     private final List<RunningEtcdctl> started = new ArrayList<>();
+    private final List<RunningWatch> watches = new ArrayList<>();
     private String lease = "";
     private Optional<NodeSpec> first = Optional.empty();
 
     /** A command that runs until it is stopped. */
     public enum Task {
-        WATCH,
         KEEPALIVE,
         LOCK
     }
@@ -97,10 +99,31 @@ public final class UseATerminal implements Ability, HasTeardown {
         return runningEtcdctl;
     }
 
-    private List<String> connectionFlags() {
-        return connectionFlags(Stream.concat(first.stream(), holder.lab().turtles().stream())
+    /** Starts etcdctl's watch of a prefix after this revision. Its events are counted instead of printed. */
+    public void beginWatch(String prefix, long after) {
+        var live = holder.lab().live();
+        var credentials = ClientCredentials.of(
+                live.tls(CertSubject.CLIENT_NO_CN), api.requests().login());
+        var endpoints = preferredNodes().stream().map(live::endpoint).toList();
+        watches.add(new RunningWatch(endpoints, credentials, prefix, after));
+    }
+
+    /** The latest watch; throws {@link IllegalStateException} if there is none. */
+    public RunningWatch watch() {
+        if (watches.isEmpty()) {
+            throw new IllegalStateException("no earlier step has started this client's watch");
+        }
+        return watches.getLast();
+    }
+
+    private List<NodeSpec> preferredNodes() {
+        return Stream.concat(first.stream(), holder.lab().turtles().stream())
                 .distinct()
-                .toList());
+                .toList();
+    }
+
+    private List<String> connectionFlags() {
+        return connectionFlags(preferredNodes());
     }
 
     private List<String> connectionFlags(List<NodeSpec> nodes) {
@@ -129,6 +152,7 @@ public final class UseATerminal implements Ability, HasTeardown {
     @Override
     public void tearDown() {
         started.forEach(RunningEtcdctl::kill);
+        watches.forEach(RunningWatch::stop);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
@@ -27,11 +28,12 @@ public final class RunningEtcdctl {
     private static final Duration RESPONSE_TIMEOUT = TestTimeouts.ofSeconds(5);
 
     private final Supplier<String> output;
-    private final Supplier<OptionalInt> awaitExit;
+    private final Function<Duration, OptionalInt> awaitExit;
     private final Consumer<Signal> signal;
     private boolean isStopped;
 
-    private RunningEtcdctl(Supplier<String> output, Supplier<OptionalInt> awaitExit, Consumer<Signal> signal) {
+    private RunningEtcdctl(
+            Supplier<String> output, Function<Duration, OptionalInt> awaitExit, Consumer<Signal> signal) {
         this.output = output;
         this.awaitExit = awaitExit;
         this.signal = signal;
@@ -46,8 +48,8 @@ public final class RunningEtcdctl {
         var thread = Thread.ofVirtual().name("etcdctl").start(run);
         return new RunningEtcdctl(
                 output::text,
-                () -> {
-                    Waits.run(() -> thread.join(TIMEOUT));
+                limit -> {
+                    Waits.run(() -> thread.join(limit));
                     return run.isDone() ? OptionalInt.of(run.resultNow()) : OptionalInt.empty();
                 },
                 _ -> thread.interrupt());
@@ -58,7 +60,7 @@ public final class RunningEtcdctl {
         var all = all(connectionFlags, args);
         all.addFirst("ctl");
         var process = ProcessGroup.labctl(all, V3);
-        return new RunningEtcdctl(process::output, () -> process.await(TIMEOUT), process::signal);
+        return new RunningEtcdctl(process::output, process::await, process::signal);
     }
 
     private static List<String> all(List<String> first, String... args) {
@@ -74,9 +76,15 @@ public final class RunningEtcdctl {
         return output.get();
     }
 
+    /** Whether it has exited, for whatever reason. */
+    public boolean hasExited() {
+        return awaitExit.apply(Duration.ZERO).isPresent();
+    }
+
     /** Waits for it to exit; returns its output if it succeeded. */
     public Optional<String> result() {
-        int exitCode = awaitExit.get().orElseThrow(() -> new AssertionError("etcdctl did not exit: " + output()));
+        int exitCode =
+                awaitExit.apply(TIMEOUT).orElseThrow(() -> new AssertionError("etcdctl did not exit: " + output()));
         return exitCode == 0 ? Optional.of(output()) : Optional.empty();
     }
 

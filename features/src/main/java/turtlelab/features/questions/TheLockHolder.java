@@ -1,15 +1,20 @@
 package turtlelab.features.questions;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.base.Json;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.base.Waits;
 
-/** Questions about who holds a lock. The holder's etcdctl prints the lock's key. */
+/** Questions about who holds a lock. The holder's etcdctl prints the lock's key as JSON, and exits if it fails. */
 public final class TheLockHolder {
 
     private TheLockHolder() {}
@@ -23,11 +28,10 @@ public final class TheLockHolder {
         if (request.isStopped()) {
             throw new IllegalStateException("this client has released the lock, or crashed");
         }
-        var output = request.output();
-        if (output.contains("Error")) {
-            throw new AssertionError(output);
+        if (request.hasExited()) {
+            throw new AssertionError("the request for the lock has failed: " + request.output());
         }
-        var key = output.lines().filter(it -> it.contains("/")).findFirst();
+        var key = grantedKey(request.output());
         // Without a response from the cluster, the client's own belief counts.
         return key.isPresent()
                 && UseTheApi.as(actor)
@@ -36,6 +40,22 @@ public final class TheLockHolder {
                         .toOptional()
                         .map(Optional::isPresent)
                         .orElse(true);
+    }
+
+    /** The output may also have warnings, and a last line that is still incomplete. */
+    private static Optional<String> grantedKey(String output) {
+        var lines = output.substring(0, output.lastIndexOf('\n') + 1).lines();
+        for (var line : lines.filter(it -> it.startsWith("{")).toList()) {
+            try {
+                var key = Json.read(line).at("/kvs/0/key");
+                if (key.isTextual()) {
+                    return Optional.of(new String(key.binaryValue(), UTF_8));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the actor acquires the lock within this time. */

@@ -1,6 +1,5 @@
 package turtlelab.features.steps;
 
-import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
@@ -63,7 +62,6 @@ public final class WatchSteps {
     @Then("within {limit} the watch of {client} fails because of compaction")
     @And("within {limit} {client} is told that the past has been compacted")
     public void receivesCompactionError(Duration limit, Actor client) {
-        Expect.within(
-                limit, client, TheWatchEvents.asPrinted(), containsString("required revision has been compacted"));
+        Expect.within(limit, client, TheWatchEvents.areCompacted(), is(true));
     }
 }

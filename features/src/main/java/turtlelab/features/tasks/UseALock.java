@@ -8,11 +8,12 @@ import turtlelab.features.abilities.UseATerminal;
 /** Tasks that request and release a lock. */
 public final class UseALock {
     private static final UseATerminal.Task LOCK = UseATerminal.Task.LOCK;
+    private static final String JSON = "--write-out=json";
 
     private UseALock() {}
 
     public static Performable requested(String name) {
-        return Task.where("{0} requests a lock", actor -> UseATerminal.as(actor).begin(LOCK, "lock", "--", name));
+        return Task.where("{0} requests a lock", actor -> UseATerminal.as(actor).begin(LOCK, "lock", JSON, "--", name));
     }
 
     /** Requests the lock from a separate process, which can be killed. */
@@ -20,7 +21,7 @@ public final class UseALock {
         var flag = "--ttl=" + ttl.toSeconds();
         return Task.where(
                 "{0} requests a lock",
-                actor -> UseATerminal.as(actor).beginInChildProcess(LOCK, "lock", flag, "--", name));
+                actor -> UseATerminal.as(actor).beginInChildProcess(LOCK, "lock", JSON, flag, "--", name));
     }
 
     public static Performable released() {

@@ -5,7 +5,6 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
-import turtlelab.features.questions.TheWatchEvents;
 
 /** Tasks that start watches and compact the history. */
 public final class WatchKeys {
@@ -27,9 +26,7 @@ public final class WatchKeys {
     }
 
     private static void watch(Actor actor, String prefix, long after) {
-        actor.remember(TheWatchEvents.AFTER_REVISION, after);
-        UseATerminal.as(actor)
-                .begin(UseATerminal.Task.WATCH, "watch", prefix, "--prefix", "--rev=" + (after + 1), "-w", "fields");
+        UseATerminal.as(actor).beginWatch(prefix, after);
     }
 
     /** Compacts up to the latest revision. */

@@ -40,7 +40,7 @@ final class JoinLock implements AutoCloseable {
         var retries = RetryLoop.ofTransientErrors(clock);
         var begin = clock.nanos();
         var own = name + " " + UUID.randomUUID();
-        var seen = new RemoteKeySpace.Item(KEY, "", -1, -1, 0);
+        var seen = new RemoteKeySpace.Item(KEY, "", -1, -1, 0, 0);
         var seenSince = begin;
         while (true) {
             var taken = retries.retry(_ -> keys.putIfAt(KEY, 0, own));

@@ -1,5 +1,6 @@
 package turtlelab.etcdctl.v3.watch;
 
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
@@ -20,12 +21,13 @@ import turtlelab.api.WatchResponse;
 import turtlelab.common.base.Clock;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcClusterFactory;
+import turtlelab.etcdctl.v3.CtlKeyRange;
 
 /**
  * A watch that survives lost connections and elections by resuming after the last revision seen,
  * without gaps or duplicates. {@link #run} is for one thread; others may request progress.
  */
-final class ResumingWatch {
+public final class ResumingWatch {
 
     private static final Duration RETRY = Duration.ofMillis(200);
 
@@ -47,7 +49,7 @@ final class ResumingWatch {
     private volatile @Nullable BlockingClientCall<WatchRequest, WatchResponse> current;
 
     /** A consumer of responses; it is called sequentially and blocks the watch. */
-    interface Sink {
+    public interface Sink {
 
         /**
          * Receives events, a progress notification, or the cancellation.
@@ -65,12 +67,19 @@ final class ResumingWatch {
         this.next = options.revision();
     }
 
+    /** A watch of the changes to the keys with this prefix after a revision. */
+    public static ResumingWatch ofPrefix(
+            GrpcClusterFactory clusterFactory, Clock time, String prefix, long after, Sink sink) {
+        var range = CtlKeyRange.prefix(ByteString.copyFromUtf8(prefix));
+        return new ResumingWatch(clusterFactory, time, WatchOptions.changes(range, after), sink);
+    }
+
     /**
      * Runs until the cluster cancels the watch.
      *
      * @throws GrpcCallException if no endpoint was ever reachable
      */
-    void run() throws GrpcCallException, InterruptedException {
+    public void run() throws GrpcCallException, InterruptedException {
         try {
             for (boolean isOver = false; !isOver; ) {
                 isOver = resume();
