@@ -20,7 +20,7 @@ enum BlockRequirement {
     MAVEN,
     /** Real etcd. */
     ETCD,
-    /** etcd 3.4, etcd 3.5 and Kubernetes, which labctl would offer to download. */
+    /** etcd 3.4.23, etcd 3.5.30 and Kubernetes, which labctl would offer to download. */
     RELEASES,
     /** etcd 3.5 and 3.6, installed by {@code labctl tools}. */
     UPGRADE,

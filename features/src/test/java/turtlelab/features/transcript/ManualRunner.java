@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.features.transcript.ManualPage.Exchange;
 
 /**
@@ -55,7 +56,14 @@ record ManualRunner(Path project, Path scratch) {
     }
 
     private void execute(ManualPage page) throws IOException {
-        try (var isolatedShell = IsolatedShell.strict(project, environment(), TIMEOUT)) {
+        var environment = environment();
+        var commands = page.exchanges().stream().map(Exchange::command).toList();
+        var named = NamedReleases.in(String.join("\n", commands));
+        var programs = scratch.resolve("programs");
+        if (!named.releases().isEmpty()) {
+            named.isolate(environment, programs);
+        }
+        try (var isolatedShell = IsolatedShell.strict(project, environment, TIMEOUT)) {
             for (var exchange : page.exchanges()) {
                 var lacking = exchange.requirement().flatMap(requirement -> requirement.unmetReason(System.getenv()));
                 if (lacking.isEmpty()) {
@@ -67,6 +75,8 @@ record ManualRunner(Path project, Path scratch) {
             assertThat(isolatedShell.exit())
                     .as("what %s leaves behind", page.name())
                     .isEmpty();
+        } finally {
+            FileTree.remove(programs); // JUnit would warn of each link
         }
     }
 
