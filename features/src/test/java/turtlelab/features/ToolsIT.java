@@ -177,7 +177,7 @@ class ToolsIT {
     void aBadDownloadLeavesNothing() throws Exception {
         publish("", "");
         assertRefused("tools install etcd@3.5.99 --yes", "check the version");
-        assertRefused("tools install etcd@2.3 --yes", "3.4 to 3.7");
+        assertRefused("tools install etcd@2.3 --yes", "3.4 and later");
         isCutShort = true;
         assertRefused("tools install etcd --yes", "cannot get " + ARCHIVE);
         isCutShort = false;

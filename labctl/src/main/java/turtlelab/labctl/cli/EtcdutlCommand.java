@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = EtcdutlCommand.NAME,
         header = "Run etcdutl commands on snapshot files.",
-        description = "It reads snapshots of turtled and etcd 3.4 to 3.7, and restores them for turtled.",
+        description = "It reads snapshots of turtled and etcd, and restores them for turtled.",
         footer = {"%nExamples:", "  labctl etcdutl snapshot status backup.db", "  labctl etcdutl hashkv backup.db"})
 final class EtcdutlCommand {
     static final String NAME = "etcdutl";

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
 import turtlelab.common.client.ClientConfig;
@@ -115,8 +116,9 @@ public final class NodeClient {
     private NodeResult<Optional<HealthProblem>> healthError(boolean ignoresSpace) {
         return attempt(() -> {
             var version = Json.read(get("/version").body());
+            var server = EtcdVersion.parse(version.path("etcdserver").asText());
             if (version.has("turtled")
-                    || !EtcdFeature.V2_API.isIn(version.path("etcdserver").asText())) {
+                    || server.filter(EtcdFeature.V2_API::isIn).isEmpty()) {
                 return askHealthEndpoint(ignoresSpace);
             }
             try {

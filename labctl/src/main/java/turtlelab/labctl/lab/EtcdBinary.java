@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
@@ -18,12 +19,8 @@ import turtlelab.labctl.cert.NodeCertificates;
 import turtlelab.labctl.setting.EtcdFeature;
 import turtlelab.labctl.tools.Platform;
 
-/**
- * A real etcd program.
- *
- * @param minor the 5 of 3.5.30
- */
-public record EtcdBinary(Path path, String version, int minor) {
+/** A real etcd program. */
+public record EtcdBinary(Path path, EtcdVersion version) {
     private static final Pattern VERSION = Pattern.compile("etcd Version: (\\S+)");
     /** The variables of a plain lab, which need no check and so cost a start no time. */
     private static final Pattern IN_EVERY_VERSION =
@@ -38,7 +35,7 @@ public record EtcdBinary(Path path, String version, int minor) {
     /**
      * Asks the program for its version.
      *
-     * @throws LabException unless it is etcd 3.4 to 3.7
+     * @throws LabException unless it is an etcd that labs support
      */
     public static EtcdBinary inspect(Path path) {
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
@@ -48,17 +45,12 @@ public record EtcdBinary(Path path, String version, int minor) {
         if (!found.find()) {
             throw LabException.invalid(path + " --version reports no etcd version: name an etcd with --binary");
         }
-        var version = found.group(1);
-        if (!version.matches("3\\.[4-7]\\..*")) {
-            throw LabException.invalid(
-                    "%s is etcd %s, and labs support 3.4 to 3.7: name another with --binary".formatted(path, version));
+        var version = EtcdVersion.parse(found.group(1)).filter(EtcdVersion::isSupported);
+        if (version.isEmpty()) {
+            throw LabException.invalid("%s is etcd %s, and labs support %s and later: name another with --binary"
+                    .formatted(path, found.group(1), EtcdVersion.oldestKnown().majorMinor()));
         }
-        return of(path, version);
-    }
-
-    /** A program whose version is known without running it. */
-    static EtcdBinary of(Path path, String version) {
-        return new EtcdBinary(path, version, version.charAt(2) - '0');
+        return new EtcdBinary(path, version.get());
     }
 
     /** The etcdctl and etcdutl of its release. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -66,7 +67,10 @@ public record LabEngine(LiveLab live) {
 
     private EtcdInstallation installation(NodeSpec node) {
         var etcd = etcd(node).orElseThrow();
-        return new EtcdInstallation(((MachineDriver) live.driver()).shell(node), etcd.path(), etcd.version());
+        return new EtcdInstallation(
+                ((MachineDriver) live.driver()).shell(node),
+                etcd.path(),
+                etcd.version().toString());
     }
 
     /** The distinct etcd programs of the nodes. */
@@ -74,6 +78,27 @@ public record LabEngine(LiveLab live) {
         return live.spec().nodes().stream()
                 .flatMap(it -> etcd(it).stream())
                 .distinct()
+                .toList();
+    }
+
+    /** The distinct minor versions of the nodes' programs, oldest first. */
+    public List<EtcdVersion> minorVersions() {
+        return programs().stream()
+                .map(it -> it.version().withoutPatch())
+                .distinct()
+                .sorted(EtcdVersion.OLDEST_FIRST)
+                .toList();
+    }
+
+    /** A warning for each version of the nodes' programs that is newer than labctl knows. */
+    public List<String> versionWarnings() {
+        var warning = "warning: etcd %s is newer than the versions that labctl knows, so it is treated like %s";
+        var newest = EtcdVersion.newestKnown().majorMinor();
+        return programs().stream()
+                .map(EtcdBinary::version)
+                .filter(EtcdVersion::isNewerThanKnown)
+                .distinct()
+                .map(it -> warning.formatted(it, newest))
                 .toList();
     }
 
@@ -110,10 +135,13 @@ public record LabEngine(LiveLab live) {
 
     /** Throws {@link LabException} if a node's etcd is unsupported, or cannot run with the lab's settings. */
     public void checkSettings(List<NodeSpec> nodes) {
-        var minors = programs().stream().mapToInt(EtcdBinary::minor).summaryStatistics();
-        if (!live.folder().isRecorded() && minors.getCount() > 1 && minors.getMax() - minors.getMin() > 1) {
-            throw LabException.invalid("etcd 3.%d and 3.%d cannot form a cluster: choose consecutive minor versions"
-                    .formatted(minors.getMin(), minors.getMax()));
+        var versions = minorVersions();
+        if (!live.folder().isRecorded()
+                && versions.size() > 1
+                && versions.getFirst().nextMinor().isBefore(versions.getLast())) {
+            throw LabException.invalid("etcd %s and %s cannot form a cluster: choose consecutive minor versions"
+                    .formatted(
+                            versions.getFirst().majorMinor(), versions.getLast().majorMinor()));
         }
         for (var node : nodes) {
             var variables = live.spec().settings().variables(node.name());

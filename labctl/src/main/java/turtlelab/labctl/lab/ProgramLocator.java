@@ -186,12 +186,12 @@ public final class ProgramLocator {
         return cache.map(it -> it.forPlatform(platform))
                 .flatMap(it -> it.find(wanted).stream()
                         .findFirst()
-                        .map(release -> EtcdBinary.of(it.folder(release).resolve("etcd"), release.version())));
+                        .map(release -> new EtcdBinary(it.folder(release).resolve("etcd"), release.etcdVersion())));
     }
 
     private boolean hasVersion(Path etcd, ToolVersion wanted) {
         try {
-            return wanted.includes(inspect(etcd).version());
+            return wanted.includes(inspect(etcd).version().toString());
         } catch (LabException _) {
             return false; // one that labs do not support
         }

@@ -1,6 +1,7 @@
 package turtlelab.labctl.setting;
 
-import java.util.regex.Pattern;
+import java.util.Optional;
+import turtlelab.common.base.EtcdVersion;
 
 /** The table of what each version of etcd can do. No other code compares versions to find that out. */
 public enum EtcdFeature {
@@ -24,32 +25,21 @@ public enum EtcdFeature {
     /** A rolling downgrade from this version, after {@code etcdctl downgrade enable}. */
     DOWNGRADE("3.6.0");
 
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3}).*");
-
-    private final String added;
-    private final String removed;
+    private final EtcdVersion added;
+    private final Optional<EtcdVersion> removed;
 
     EtcdFeature(String added) {
-        this(added, "");
+        this.added = EtcdVersion.of(added);
+        this.removed = Optional.empty();
     }
 
     EtcdFeature(String added, String removed) {
-        this.added = added;
-        this.removed = removed;
+        this.added = EtcdVersion.of(added);
+        this.removed = Optional.of(EtcdVersion.of(removed));
     }
 
-    /** Whether a version such as {@code 3.5.30} has this feature; false if the text is no version. */
-    public boolean isIn(String version) {
-        return rank(version) >= rank(added) && (removed.isEmpty() || rank(version) < rank(removed));
-    }
-
-    private static int rank(String version) {
-        var parts = VERSION.matcher(version);
-        if (!parts.matches()) {
-            return 0;
-        }
-        return Integer.parseInt(parts.group(1)) * 1_000_000
-                + Integer.parseInt(parts.group(2)) * 1_000
-                + Integer.parseInt(parts.group(3));
+    /** Whether this version has the feature. One that is newer than the table has those of the newest known one. */
+    public boolean isIn(EtcdVersion version) {
+        return !version.isBefore(added) && removed.map(version::isBefore).orElse(true);
     }
 }

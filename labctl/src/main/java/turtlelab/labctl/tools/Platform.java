@@ -42,8 +42,8 @@ public record Platform(String os, String arch) {
         }
         boolean isBuilt = switch (toString()) {
             case "linux-amd64", "linux-arm64", "linux-ppc64le", "darwin-amd64" -> true;
-            case "linux-s390x" -> release.tool() != Tool.ETCD || EtcdFeature.LINUX_S390X.isIn(release.version());
-            case "darwin-arm64" -> EtcdFeature.DARWIN_ARM64.isIn(release.version());
+            case "linux-s390x" -> release.tool() != Tool.ETCD || EtcdFeature.LINUX_S390X.isIn(release.etcdVersion());
+            case "darwin-arm64" -> EtcdFeature.DARWIN_ARM64.isIn(release.etcdVersion());
             default ->
                 throw LabException.invalid(
                         "labctl installs no release for %s: put the program on the PATH, or use --driver vagrant"

@@ -2,24 +2,25 @@ package turtlelab.labctl.tools;
 
 import java.util.List;
 import java.util.Locale;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.exec.LabException;
 
 /** A project whose releases labctl can install. */
 public enum Tool {
-    ETCD("etcd", "https://github.com/etcd-io/etcd/releases/download", "3.5.30", "3.4.45", "3.6.13", "3.7.1"),
-    KUBERNETES("kube-apiserver", "https://dl.k8s.io/release", "1.34.3");
+    ETCD("etcd", "https://github.com/etcd-io/etcd/releases/download", "3.5"),
+    KUBERNETES("kube-apiserver", "https://dl.k8s.io/release", "1.34");
 
     private static final List<String> KUBERNETES_PROGRAMS =
             List.of("kube-apiserver", "kube-controller-manager", "kubectl");
 
     private final String program;
     private final String releaseUrl;
-    private final List<String> releases;
+    private final String defaultMinor;
 
-    Tool(String program, String releaseUrl, String... releases) {
+    Tool(String program, String releaseUrl, String defaultMinor) {
         this.program = program;
         this.releaseUrl = releaseUrl;
-        this.releases = List.of(releases);
+        this.defaultMinor = defaultMinor;
     }
 
     /** A file of a release, and the file with its checksum, as paths below {@link #releaseUrl}. */
@@ -34,9 +35,18 @@ public enum Tool {
         return releaseUrl;
     }
 
-    /** The release that each minor version stands for; the first is the default. */
+    /** The minor version that the tool's name alone stands for. */
+    public String defaultMinor() {
+        return defaultMinor;
+    }
+
+    /** The release that each minor version stands for, oldest first. */
     public List<String> releases() {
-        return releases;
+        return switch (this) {
+            case ETCD ->
+                EtcdVersion.RELEASES.stream().map(EtcdVersion::toString).toList();
+            case KUBERNETES -> List.of("1.34.3");
+        };
     }
 
     /** The files of a release; throws {@link LabException} if it has none for the platform. */

@@ -34,10 +34,11 @@ public record ToolCache(Path path) {
     public List<ToolVersion> list() {
         var installed = new ArrayList<ToolVersion>();
         for (var name : Objects.requireNonNullElse(path.toFile().list(), new String[0])) {
-            if (name.matches("(etcd-3\\.[4-7]|kubernetes-\\d{1,3}\\.\\d{1,3})\\.\\d{1,3}")) {
-                installed.add(ToolVersion.parse(name.replace('-', '@')));
+            if (name.matches("(etcd|kubernetes)-\\d{1,3}(\\.\\d{1,3}){2}")) {
+                installed.add(ToolVersion.parseName(name.replace('-', '@')));
             }
         }
+        installed.removeIf(it -> !it.isSupported());
         installed.sort(NEWEST_FIRST);
         return installed;
     }

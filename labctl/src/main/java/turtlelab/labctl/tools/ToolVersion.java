@@ -3,6 +3,7 @@ package turtlelab.labctl.tools;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.exec.LabException;
 
 /**
@@ -28,6 +29,16 @@ public record ToolVersion(Tool tool, String version) {
      * @throws LabException for an unknown tool or version
      */
     public static ToolVersion parse(String text) {
+        var parsed = parseName(text);
+        if (!parsed.isSupported()) {
+            throw LabException.invalid("%s: labs support etcd %s and later"
+                    .formatted(text, EtcdVersion.oldestKnown().majorMinor()));
+        }
+        return parsed;
+    }
+
+    /** Parses a name, whether or not labs support its version. */
+    static ToolVersion parseName(String text) {
         var parts = NAME.matcher(text);
         if (!parts.matches()) {
             throw LabException.invalid(
@@ -35,12 +46,17 @@ public record ToolVersion(Tool tool, String version) {
                             ? "'%s' is not a version: write etcd@3.6 or etcd@3.5.30".formatted(text)
                             : "'%s' is not a tool: write etcd@3.6, etcd@3.5.30 or kubernetes".formatted(text));
         }
-        var parsed = new ToolVersion(
+        return new ToolVersion(
                 Tool.valueOf(parts.group(1).toUpperCase(Locale.ROOT)), Objects.requireNonNullElse(parts.group(2), ""));
-        if (parsed.tool == Tool.ETCD && !parsed.version.matches("|3\\.[4-7](\\..*)?")) {
-            throw LabException.invalid(text + ": labs support etcd 3.4 to 3.7");
-        }
-        return parsed;
+    }
+
+    boolean isSupported() {
+        return tool != Tool.ETCD || version.isEmpty() || etcdVersion().isSupported();
+    }
+
+    /** The version that a name such as {@code etcd@3.5.30} gives. */
+    public EtcdVersion etcdVersion() {
+        return EtcdVersion.of(version);
     }
 
     /** Whether this exact version is the one that is meant, or a patch of it. */
@@ -53,8 +69,9 @@ public record ToolVersion(Tool tool, String version) {
         if (version.matches(".*\\..*\\..*")) {
             return this;
         }
+        var minor = version.isEmpty() ? new ToolVersion(tool, tool.defaultMinor()) : this;
         for (var release : tool.releases()) {
-            if (includes(release)) {
+            if (minor.includes(release)) {
                 return new ToolVersion(tool, release);
             }
         }

@@ -15,6 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.base.EtcdVersion;
+import turtlelab.common.fixture.TestNetwork;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.tools.Platform;
 
 /** Versions that are not packaged here, as scripts that report them. */
@@ -29,9 +34,23 @@ class EtcdBinaryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.3.27", "3.8.0", "3.40.1"})
+    @ValueSource(strings = {"3.3.27", "2.3.8", "unknown"})
     void anUnsupportedVersionIsNamed(String version) {
         assertThatThrownBy(() -> etcd(version)).hasMessageContaining("is etcd " + version + ", and labs support");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.40.0-alpha.0", "4.0.0"})
+    void aNewerVersionRunsWithAWarning(String version) throws IOException {
+        var program = etcd(version).path().toString();
+        try (var driver = new RecordingDriver()) {
+            TestLabs.writeFile(folder, TestNetwork.allocate(), 1);
+
+            var up = LabctlRun.labctl(folder, driver, "up", "--binary", program);
+
+            assertThat(up.exitCode()).as(up.err()).isZero();
+            assertThat(up.err()).containsOnlyOnce("warning: etcd " + version + " is newer than");
+        }
     }
 
     @Test
@@ -111,7 +130,7 @@ class EtcdBinaryIT {
         var release = Files.createDirectories(folder.resolve("turtlelab/tools/linux-s390x/etcd-3.6.13"));
 
         assertThat(programs.etcdFor(guests, Optional.of("etcd@3.6")))
-                .isEqualTo(new EtcdBinary(release.resolve("etcd"), "3.6.13", 6));
+                .isEqualTo(new EtcdBinary(release.resolve("etcd"), EtcdVersion.of("3.6.13")));
         assertThatThrownBy(() -> programs.etcdFor(guests, Optional.empty()))
                 .hasMessageContaining("tools install etcd@3.5 --for-machines");
         assertThatThrownBy(() -> programs.etcdFor(guests, Optional.of("bin/etcd")))

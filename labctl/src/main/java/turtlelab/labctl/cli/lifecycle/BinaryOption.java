@@ -16,7 +16,7 @@ final class BinaryOption {
     @Option(
             names = "--binary",
             paramLabel = "FILE",
-            description = "The etcd program to run (3.4 to 3.7), or etcd@VERSION."
+            description = "The etcd program to run (3.4 or later), or etcd@VERSION."
                     + " The lab remembers it (default for a new lab: the etcd on the PATH).")
     private String binary = "";
 

@@ -80,8 +80,8 @@ public final class EnvCommand implements Callable<Integer> {
 
     private static Optional<Path> findEtcdctl(LiveLab lab) {
         var etcd = lab.engine().etcd(lab.spec().nodes().getFirst());
-        var version =
-                new ToolVersion(Tool.ETCD, etcd.map(it -> "3." + it.minor()).orElse("3.5"));
+        var version = new ToolVersion(
+                Tool.ETCD, etcd.map(it -> it.version().majorMinor()).orElse(Tool.ETCD.defaultMinor()));
         return etcd.filter(_ -> LabEngine.platformOf(lab.spec()).isHost())
                 .map(EtcdBinary::path)
                 .or(() -> lab.programs().find(version))

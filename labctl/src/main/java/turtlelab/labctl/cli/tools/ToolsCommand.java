@@ -63,7 +63,7 @@ public final class ToolsCommand implements Callable<Integer> {
         var installed = cache().list();
         var releases = new LinkedHashSet<>(installed);
         for (var tool : Tool.values()) {
-            tool.releases().stream().sorted().forEach(it -> releases.add(new ToolVersion(tool, it)));
+            tool.releases().forEach(it -> releases.add(new ToolVersion(tool, it)));
         }
         var table = new TerminalTable("TOOL", "FOLDER");
         var rows = new ArrayList<Row>();

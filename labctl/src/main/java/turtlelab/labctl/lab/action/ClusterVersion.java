@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
@@ -20,7 +21,7 @@ record ClusterVersion(LiveLab lab, ProgressReporter progress) {
 
     /** Whether the cluster's version has the feature. The programs decide while no node responds. */
     boolean has(EtcdFeature feature) {
-        return feature.isIn("3." + fetchMinor().orElseGet(this::lowestMinor) + ".0");
+        return feature.isIn(fetchMinor().orElseGet(this::lowestMinor));
     }
 
     /** Why this program cannot run in the cluster, with the right procedure. */
@@ -31,63 +32,65 @@ record ClusterVersion(LiveLab lab, ProgressReporter progress) {
                         || lab.spec().nodes().stream().noneMatch(lab::hasWal))) {
             return Optional.empty();
         }
-        int current = reported.orElseGet(this::lowestMinor);
-        if (next.minor() <= current && next.minor() == highestMinor() - 1 && isDowngrading(false)) {
-            return await(() -> isEverywhere(next.minor()), next.minor())
+        var current = reported.orElseGet(this::lowestMinor);
+        var target = next.version().withoutPatch();
+        if (!current.isBefore(target) && target.nextMinor().equals(highestMinor()) && isDowngrading(false)) {
+            return await(() -> isEverywhere(target), target)
                     ? Optional.empty()
                     : Optional.of(
-                            "the members have not converted their data to 3.%d yet: see `labctl status`, and try again"
-                                    .formatted(next.minor()));
+                            "the members have not converted their data to %s yet: see `labctl status`, and try again"
+                                    .formatted(target.majorMinor()));
         }
-        return findObstacle(current, next);
+        return findObstacle(current, next.version());
     }
 
-    static Optional<String> findObstacle(int clusterMinor, EtcdBinary next) {
-        var step = "etcd %s cannot run in this cluster of version 3.%d: ".formatted(next.version(), clusterMinor);
-        if (next.minor() > clusterMinor + 1) {
+    static Optional<String> findObstacle(EtcdVersion cluster, EtcdVersion next) {
+        var step = "etcd %s cannot run in this cluster of version %s: ".formatted(next, cluster.majorMinor());
+        if (cluster.nextMinor().isBefore(next.withoutPatch())) {
             return Optional.of(step
-                    + "upgrade all nodes to 3.%1$d first, with `labctl restart --binary etcd@3.%1$d`"
-                            .formatted(clusterMinor + 1));
+                    + "upgrade all nodes to %1$s first, with `labctl restart --binary etcd@%1$s`"
+                            .formatted(cluster.nextMinor().majorMinor()));
         }
-        if (next.minor() >= clusterMinor) {
+        if (!next.isBefore(cluster)) {
             return Optional.empty();
         }
-        if (!EtcdFeature.DOWNGRADE.isIn("3." + clusterMinor + ".0")) {
+        if (!EtcdFeature.DOWNGRADE.isIn(cluster)) {
             return Optional.of(step + "restore a snapshot into a new lab instead");
         }
         return Optional.of(step
-                + "run `labctl ctl downgrade enable 3.%1$d` first, then `labctl restart --binary etcd@3.%1$d`"
-                        .formatted(clusterMinor - 1));
+                + "run `labctl ctl downgrade enable %1$s` first, then `labctl restart --binary etcd@%1$s`"
+                        .formatted(cluster.previousMinor().majorMinor()));
     }
 
     /** Once all nodes run one minor version, waits until the cluster has it too, so that the next change can follow. */
     void awaitAgreement() throws InterruptedException {
-        int minor = lowestMinor();
-        if (minor != highestMinor() || !new ClusterProbe(lab).probeRoles().isHealthy()) {
+        var minor = lowestMinor();
+        if (!minor.equals(highestMinor()) || !new ClusterProbe(lab).probeRoles().isHealthy()) {
             return;
         }
         // Only a version that a downgrade can lead to tells whether one is still in progress.
-        boolean tells = EtcdFeature.DOWNGRADE.isIn("3." + (minor + 1) + ".0");
+        boolean tells = EtcdFeature.DOWNGRADE.isIn(minor.nextMinor());
         if (await(() -> isEverywhere(minor) && !isDowngrading(tells), minor)) {
-            progress.note("the cluster version is 3." + minor);
+            progress.note("the cluster version is " + minor.majorMinor());
         } else {
-            progress.note("the cluster version is not 3.%d yet;".formatted(minor)
+            progress.note("the cluster version is not %s yet;".formatted(minor.majorMinor())
                     + " if a downgrade is enabled, run `labctl ctl downgrade cancel`");
         }
     }
 
-    private boolean await(BooleanSupplier condition, int minor) throws InterruptedException {
+    private boolean await(BooleanSupplier condition, EtcdVersion minor) throws InterruptedException {
         if (condition.getAsBoolean()) {
             return true;
         }
-        progress.note("waiting for the cluster to change to version 3." + minor);
+        progress.note("waiting for the cluster to change to version " + minor.majorMinor());
         return Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, condition);
     }
 
-    private boolean isEverywhere(int minor) {
+    private boolean isEverywhere(EtcdVersion minor) {
         return lab.spec().nodes().stream()
                 .flatMap(it -> lab.client(it).storageVersion().toOptional().stream())
-                .allMatch(it -> it.startsWith("3." + minor + "."));
+                .allMatch(it ->
+                        EtcdVersion.parse(it).map(EtcdVersion::withoutPatch).equals(Optional.of(minor)));
     }
 
     private boolean isDowngrading(boolean ifUnknown) {
@@ -97,25 +100,19 @@ record ClusterVersion(LiveLab lab, ProgressReporter progress) {
                 .orElse(ifUnknown);
     }
 
-    private Optional<Integer> fetchMinor() {
+    private Optional<EtcdVersion> fetchMinor() {
         return lab.spec().nodes().stream()
                 .flatMap(it -> lab.client(it).clusterVersion().toOptional().stream())
-                .filter(it -> it.matches("3\\.[4-7]\\.0"))
-                .map(it -> it.charAt(2) - '0')
+                .flatMap(it -> EtcdVersion.parse(it).stream())
+                .filter(EtcdVersion::isSupported) // a new cluster reports 3.0.0 at first
                 .findFirst();
     }
 
-    private int lowestMinor() {
-        return lab.engine().programs().stream()
-                .mapToInt(EtcdBinary::minor)
-                .min()
-                .orElseThrow();
+    private EtcdVersion lowestMinor() {
+        return lab.engine().minorVersions().getFirst();
     }
 
-    private int highestMinor() {
-        return lab.engine().programs().stream()
-                .mapToInt(EtcdBinary::minor)
-                .max()
-                .orElseThrow();
+    private EtcdVersion highestMinor() {
+        return lab.engine().minorVersions().getLast();
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -33,7 +34,11 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
     List<String> check() {
         var isEtcd = lab.spec().engine() == Engine.ETCD;
         var turtled = isEtcd ? lab.programs().findTurtled() : Optional.of(program());
-        var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
+        // turtled refuses a storage format that it does not know.
+        boolean isKnown = lab.engine().minorVersions().stream().noneMatch(EtcdVersion::isNewerThanKnown);
+        var warnings = turtled.filter(_ -> isKnown)
+                .map(it -> expect(run(it, "status", List.of())))
+                .orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
             throw failure(("etcd cannot read %s. If an earlier build of turtled saved it,"
                             + " create a turtled lab from it and save it again")

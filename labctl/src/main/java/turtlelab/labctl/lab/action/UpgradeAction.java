@@ -46,6 +46,7 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
                 nodes.stream().flatMap(it -> after.etcd(it).stream()).distinct().toList()) {
             refuse(new ClusterVersion(before, progress).findObstacle(program), NOTHING_STOPPED);
         }
+        after.versionWarnings().forEach(progress::note);
         InParallel.forEach(nodes, node -> after.install(node, progress));
         after.checkChange(lab.spec(), nodes);
         if (!hadV2 && nodes.stream().anyMatch(after::servesV2)) {

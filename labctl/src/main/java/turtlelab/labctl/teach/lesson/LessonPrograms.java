@@ -186,7 +186,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         for (var older : all) {
             for (var newer : all) {
                 boolean suits = !goesBack || (older.has(EtcdFeature.V2_API) && newer.has(EtcdFeature.DOWNGRADE));
-                if (suits && newer.minor() == older.minor() + 1) {
+                if (suits
+                        && newer.version().withoutPatch().equals(older.version().nextMinor())) {
                     return List.of(older, newer);
                 }
             }
@@ -225,9 +226,9 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         var pair = upgrade();
         if (!pair.isEmpty()) {
             values.put("older-etcd", pair.getFirst().path().toString());
-            values.put("older-version", "3." + pair.getFirst().minor());
+            values.put("older-version", pair.getFirst().version().majorMinor());
             values.put("newer-etcd", pair.getLast().path().toString());
-            values.put("newer-version", "3." + pair.getLast().minor());
+            values.put("newer-version", pair.getLast().version().majorMinor());
         }
         return values;
     }

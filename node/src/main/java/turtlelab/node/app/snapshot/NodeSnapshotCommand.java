@@ -27,7 +27,7 @@ public final class NodeSnapshotCommand {
                    turtled snapshot hashkv FILE [REVISION]
               turtled snapshot restore FILE [flags]
 
-            FILE is a snapshot of turtled or of etcd 3.4 to 3.7, or the member/snap/db of a stopped
+            FILE is a snapshot of turtled or of etcd, or the member/snap/db of a stopped
             etcd, or the data dir of a stopped turtled.
 
             status prints what the file holds, as one line of JSON. restore makes the data dir of

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.state.lease.LeaseStore;
@@ -14,7 +15,7 @@ import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.StateSnapshotSink;
 
-/** A converter from the buckets of etcd 3.4 to 3.7 to state tables. It validates each entry. */
+/** A converter from the buckets of etcd to state tables. It validates each entry. */
 public final class EtcdImport implements BoltSink {
     private static final int MAX_WARNINGS = 10;
 
@@ -93,11 +94,21 @@ public final class EtcdImport implements BoltSink {
             compacted = Math.max(compacted, PackedRevision.mainOf(RevisionKey.packed(value)));
         } else if (key.equals(EtcdBucket.APPLIED) && value.length() == Long.BYTES) {
             appliedIndex = value.asByteBuffer().getLong();
-        } else if (key.equals(EtcdBucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-7]\\..*")) {
-            throw new IOException(("it has the format of etcd %s, and turtled reads 3.4 to 3.7:"
+        } else if (key.equals(EtcdBucket.STORAGE_VERSION) && !isKnownFormat(value.utf8())) {
+            throw new IOException(("it has the format of etcd %s, and turtled reads %s to %s:"
                             + " downgrade that etcd, or copy its keys with `etcdctl make-mirror`")
-                    .formatted(value.utf8()));
+                    .formatted(
+                            value.utf8(),
+                            EtcdVersion.oldestKnown().majorMinor(),
+                            EtcdVersion.newestKnown().majorMinor()));
         }
+    }
+
+    /** A newer format may hold data that the import would drop unnoticed. */
+    private static boolean isKnownFormat(String storageVersion) {
+        return EtcdVersion.parse(storageVersion)
+                .filter(it -> !it.isNewerThanKnown())
+                .isPresent();
     }
 
     private void warn(String warning) {
