@@ -151,7 +151,9 @@ public final class FaultInjector {
 
     /** Heals the expired faults. One that cannot be healed stays listed with the reason. */
     public void healExpired() throws InterruptedException {
-        heal(_ -> false);
+        try (var _ = FaultLock.acquire(lab)) {
+            end(it -> it.isDueAt(FaultStore.now()));
+        }
     }
 
     /** Heals the faults that this instance injected, even partly. */

@@ -30,6 +30,7 @@ import turtlelab.labctl.lab.action.DataSwapAction;
 import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.ForceNewCluster;
 import turtlelab.labctl.lab.action.HealthWaiter;
+import turtlelab.labctl.lab.action.ProvisionAction;
 import turtlelab.labctl.lab.action.RecoverAction;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.RestoreAction;
@@ -88,7 +89,7 @@ public final class LabProvider {
 
     /** Creates the nodes and their settings, and starts nothing. */
     public void provision() throws InterruptedException {
-        new UpAction(lab, progress, timeout).provisionAll();
+        new ProvisionAction(lab, progress).run();
     }
 
     /** Gives the nodes of a new lab the data of a snapshot; {@link #create} then starts them. */

@@ -2,7 +2,6 @@ package turtlelab.labctl.lab.action;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.Driver;
@@ -48,7 +47,7 @@ public final class RestoreAction {
         try {
             stage(snapshot, BootstrapConfig.newCluster(lab.spec(), lab.driver()).cluster(), staging);
             if (lab.driver() instanceof MachineDriver machines) {
-                new UpAction(lab, progress, Duration.ZERO).provisionAll();
+                new ProvisionAction(lab, progress).run();
                 new DataUploader(lab, machines, nodes, progress).upload(staging);
             } else {
                 nodes.forEach(node -> NodeData.of(lab, node).moveIn(staging.resolve(node.name())));
