@@ -10,11 +10,24 @@ permissions:
   contents: read
 
 jobs:
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      list: ${{ steps.parts.outputs.list }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - id: parts
+        run: echo "list=$(.ci/etcd-releases --list | jq -Rnc '["upgrade", inputs]')" >>"$GITHUB_OUTPUT"
+
   releases:
+    needs: parts
     strategy:
       fail-fast: false
       matrix:
-        part: [upgrade, "3.4", "3.5", "3.6", "3.7"]
+        part: ${{ fromJSON(needs.parts.outputs.list) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -25,7 +38,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: labctl/bin/labctl tools install --yes etcd@3.4 etcd@3.5 etcd@3.6 etcd@3.7 kubernetes
+      - run: .ci/etcd-releases --list | sed 's/^/etcd@/' | xargs labctl/bin/labctl tools install --yes kubernetes
       # Root gives each lesson a network namespace.
       - run: sudo -E env "PATH=$PATH" "HOME=$HOME" .ci/etcd-releases "$PART"
         timeout-minutes: 75
