@@ -21,8 +21,12 @@ record ProgramChecks(LiveLab lab) {
                     .distinct()
                     .map(it -> "%s (%s)".formatted(it.path(), it.version()))
                     .collect(Collectors.joining(", "));
-            return Diagnostic.ok("engine %s: %s"
-                    .formatted(engine, chosen.isEmpty() ? lab.programs().daemon(engine) : chosen));
+            var what = "engine %s: %s"
+                    .formatted(engine, chosen.isEmpty() ? lab.programs().daemon(engine) : chosen);
+            var warnings = lab.engine().versionWarnings();
+            return warnings.isEmpty()
+                    ? Diagnostic.ok(what)
+                    : Diagnostic.note(what + "; " + String.join("; ", warnings), "");
         } catch (LabException e) {
             return Diagnostic.problem("engine %s cannot run".formatted(engine), String.valueOf(e.getMessage()));
         }

@@ -86,9 +86,7 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
 
     /** The settings that the node runs with, or would start with. No machine is asked. */
     private Optional<NodeConf> effective() {
-        var launched = lab.folder()
-                .saved(LAUNCHED + node.name())
-                .flatMap(it -> parse(Json.read(it).asText()));
+        var launched = launched();
         if (!lab.hasLocalFiles(node)) {
             return launched;
         }
@@ -121,7 +119,7 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
     /** Remembers the present file as the one that the node runs with. */
     public void recordLaunch() {
         read().ifPresent(this::remember);
-        if (hasFailedToStart()) {
+        if (isFailureRecorded()) {
             lab.folder().save(START_FAILED + node.name(), "no");
         }
     }
@@ -148,8 +146,19 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
         lab.folder().save(START_FAILED + node.name(), "yes");
     }
 
+    /** Whether the node has exited right after a start with the settings that it has now. */
     public boolean hasFailedToStart() {
+        return isFailureRecorded() && launched().equals(read());
+    }
+
+    private boolean isFailureRecorded() {
         return lab.folder().saved(START_FAILED + node.name()).equals(Optional.of("yes"));
+    }
+
+    private Optional<NodeConf> launched() {
+        return lab.folder()
+                .saved(LAUNCHED + node.name())
+                .flatMap(it -> parse(Json.read(it).asText()));
     }
 
     /** Remembers how the lab has told the node to find its cluster, so that this is not taken for an edit. */

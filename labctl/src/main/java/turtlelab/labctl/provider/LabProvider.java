@@ -149,7 +149,9 @@ public final class LabProvider {
 
     /** Moves the data of these nodes aside, and makes them new members of the cluster. */
     public void replace(List<NodeSpec> nodes) throws InterruptedException {
-        new ReplaceAction(lab, progress, timeout).run(nodes);
+        var action = new ReplaceAction(lab, progress, timeout);
+        action.run(nodes);
+        action.requireEqualKeys(nodes);
     }
 
     /** Makes the lab's nodes a new cluster with this data, and moves their old data aside. */

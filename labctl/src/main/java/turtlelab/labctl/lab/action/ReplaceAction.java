@@ -13,6 +13,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
+import turtlelab.labctl.lab.diagnosis.ReplacementRecord;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -83,6 +84,20 @@ public final class ReplaceAction {
                         e.kind(),
                         "%s%n`labctl replace %s` resumes from here.".formatted(e.getMessage(), node.name()),
                         e);
+            }
+        }
+    }
+
+    /** Throws a {@link LabException} if one of these replaced nodes has other keys than the rest. */
+    public void requireEqualKeys(List<NodeSpec> nodes) throws InterruptedException {
+        var probe = new ClusterProbe(lab);
+        var roles = probe.probeRoles();
+        var status = probe.compareHashes(roles).applyTo(roles);
+        for (var node : nodes) {
+            if (status.report(node).symptom() == Symptom.DIVERGED) {
+                status.member(node).ifPresent(it -> new ReplacementRecord(lab.folder()).recordDiverged(it.member()));
+                throw LabException.unhealthy(
+                        LabDiagnosis.of(lab, status).explain(node.name() + " was replaced, but has other keys"));
             }
         }
     }

@@ -27,6 +27,11 @@ final class CauseFinder {
         evidence.certificates().forEach(it -> examineCertificate(it).ifPresent(findings::add));
         status.split().ifPresent(it -> findings.add(Finding.of(Cause.FOREIGN_DATA, it.cause())));
         status.members().forEach(it -> examineMember(it, status).ifPresent(findings::add));
+        if (evidence.hasReplacementDiverged()) {
+            findings.add(Finding.of(
+                    Cause.DATA_DIVERGED,
+                    "a new member differs too, so the Raft log does not match the other members' databases"));
+        }
         if (evidence.isRelayDown() && !status.isHealthy()) {
             findings.add(Finding.of(Cause.RELAY_DOWN, "the fault daemon, which relays the nodes' traffic, has died"));
         }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import turtlelab.common.base.DebugLog;
+import turtlelab.common.base.EtcdVersion;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -27,7 +28,8 @@ final class DatabaseReader {
             return new DatabaseState.Absent();
         }
         var turtled = data.lab().programs().findTurtled();
-        if (turtled.isEmpty()) {
+        // turtled also refuses a storage format that it does not know.
+        if (turtled.isEmpty() || data.lab().engine().minorVersions().stream().anyMatch(EtcdVersion::isNewerThanKnown)) {
             return new DatabaseState.Unchecked();
         }
         try {

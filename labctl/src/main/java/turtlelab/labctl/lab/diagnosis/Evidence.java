@@ -17,6 +17,7 @@ import turtlelab.labctl.lab.status.MemberReport;
  *
  * @param certificates those of a lab with TLS
  * @param hashesAgree whether all members are known to have the same keys
+ * @param hasReplacementDiverged whether a member has differed since it was replaced
  * @param next the node that {@code labctl add} would create, if a member waits at its address
  */
 record Evidence(
@@ -26,6 +27,7 @@ record Evidence(
         LabConditions conditions,
         boolean isRelayDown,
         boolean hashesAgree,
+        boolean hasReplacementDiverged,
         Optional<NextNode> next) {
 
     /**

@@ -43,6 +43,7 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 conditions,
                 status.hasRunningNode() && lab.faultDaemon().hasDied(),
                 hashes.showsAgreement(status),
+                new ReplacementRecord(lab.folder()).hasDiverged(status),
                 findNextNode(status));
     }
 
@@ -90,14 +91,14 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
         var rejection =
                 edits.isEmpty() ? Optional.<String>empty() : lab.engine().findRejection(node);
         if (rejection.isPresent()) {
-            return Optional.of(new ExitError(ExitError.Kind.OTHER, rejection.get()));
+            return Optional.of(new ExitError(ExitError.Kind.NOT_STARTED, rejection.get()));
         }
         var logged = new ClusterProbe(lab).readExitError(node);
         if (logged.isPresent() && !data.hasChangedSinceLastRun()) {
             return logged;
         }
         return !edits.isEmpty() && lab.settings(node).hasFailedToStart()
-                ? Optional.of(new ExitError(ExitError.Kind.OTHER, "its last start failed"))
+                ? Optional.of(new ExitError(ExitError.Kind.NOT_STARTED, "it has exited without logging an error"))
                 : Optional.empty();
     }
 

@@ -61,7 +61,7 @@ final class NodeRules {
             return problem(Cause.RELAY_DOWN);
         }
         if (!areEnoughVotersLeft) {
-            return problem(Cause.NO_QUORUM);
+            return problem(Cause.NO_QUORUM, report.reason() + "; too few other voters can take part");
         }
         return settings.blame(settings.suspects(), report.reason())
                 .orElseGet(() -> unknown(report.reason(), List.of("a closed port", "too few running voters")));
@@ -126,7 +126,7 @@ final class NodeRules {
             case DISK_ERROR -> named.orElse(problem(Cause.DISK_ERROR, symptom));
             case REMOVED -> problem(Cause.REMOVED, symptom);
             case DAMAGED_DATA -> settings.blame(directories, symptom).orElse(problem(Cause.DATA_DAMAGED, symptom));
-            case OTHER -> named.orElseGet(() -> explainOtherFailure(symptom));
+            case OTHER, NOT_STARTED -> named.orElseGet(() -> explainOtherFailure(symptom));
         };
     }
 

@@ -20,12 +20,15 @@ import turtlelab.labctl.lab.status.NodeReport;
  */
 record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
 
-    /** No steps if the other voters are enough for a quorum, whether or not they form one now. */
+    /** No steps if the other voters are enough for a quorum, whether or not they form one now, and can repair the rest. */
     List<RepairStep> plan() {
-        if (evidence.hasQuorumWithout(unusable)) {
-            return List.of();
-        }
         var status = evidence.status();
+        if (evidence.hasQuorumWithout(unusable)) {
+            var source = status.reports().stream()
+                    .filter(it -> !unusable.contains(it.node()))
+                    .max(Comparator.comparingLong(this::revisionOf));
+            return evidence.hasReplacementDiverged() && source.isPresent() ? List.of(restore(source.get())) : List.of();
+        }
         var survivors = new ArrayList<>(status.reports());
         survivors.removeIf(it -> it.process().isEmpty()
                 || unusable.contains(it.node())

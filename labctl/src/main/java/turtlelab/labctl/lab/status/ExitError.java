@@ -21,7 +21,9 @@ public record ExitError(Kind kind, String message) {
                         + "|invalid database|checksum error|file size too small|freepages: |invalid freelist"
                         + "|Page expected to be"
                         + "|database (snapshot )?file|recover(ing)? (v3 )?backend|failed to unmarshal|unmarshal should never fail"),
-        OTHER("");
+        OTHER(""),
+        /** The start has failed without an error in the log. */
+        NOT_STARTED("");
 
         private final Pattern pattern;
 
@@ -44,6 +46,6 @@ public record ExitError(Kind kind, String message) {
 
     /** A clause about the node. */
     public String describe() {
-        return Symptom.EXITED.text() + ": " + message;
+        return (kind == Kind.NOT_STARTED ? "it cannot start" : Symptom.EXITED.text()) + ": " + message;
     }
 }

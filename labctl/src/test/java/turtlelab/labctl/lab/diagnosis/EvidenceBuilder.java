@@ -28,6 +28,7 @@ final class EvidenceBuilder {
     final List<Evidence.Certificate> certificates = new ArrayList<>();
     LabConditions conditions = LabConditions.NONE;
     boolean isRelayDown;
+    boolean hasReplacementDiverged;
     boolean hashesAgree = true;
     Optional<Evidence.NextNode> next = Optional.empty();
 
@@ -185,6 +186,7 @@ final class EvidenceBuilder {
                 conditions,
                 isRelayDown,
                 hashesAgree,
+                hasReplacementDiverged,
                 next);
     }
 }

@@ -224,6 +224,14 @@ class LabDiagnosisTest {
     private static List<Row> data() {
         return List.of(
                 new Row(
+                        "a replacement that differs",
+                        "3:data-diverged data-diverged",
+                        "restart --from turtle1 (last-writes)",
+                        it -> {
+                            it.node(3).show(Symptom.DIVERGED).revision = 1;
+                            it.hasReplacementDiverged = true;
+                        }),
+                new Row(
                         "a wiped node",
                         "3:data-missing",
                         "replace turtle3",
