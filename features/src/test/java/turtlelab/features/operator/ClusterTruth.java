@@ -22,7 +22,7 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
     record Member(String id, int node, boolean isLearner, boolean hasStarted) {}
 
     /** What a voter says. It serves if a linearizable read succeeds and there is no alarm. */
-    record Answer(String id, boolean serves, Set<Member> members) {}
+    record Answer(String id, boolean serves, boolean advertisesItsUrl, Set<Member> members) {}
 
     static ClusterTruth of(OperatedLab lab) throws InterruptedException {
         var pids = new TreeMap<Integer, Long>();
@@ -45,16 +45,21 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
         if (!lab.etcdctl(node, "get anything").succeeded()) {
             return Optional.empty();
         }
+        var id = hex(status.at("/header/member_id"));
+        boolean advertisesItsUrl = false;
         var members = new HashSet<Member>();
         for (var member :
                 Json.read(lab.etcdctl(node, "member list -w json").out()).path("members")) {
+            if (hex(member.path("ID")).equals(id)) {
+                advertisesItsUrl = member.at("/clientURLs/0").asText().equals(lab.clientUrl(node));
+            }
             members.add(new Member(
                     hex(member.path("ID")),
                     lab.nodeAt(member.at("/peerURLs/0").asText()),
                     member.path("isLearner").asBoolean(),
                     member.has("name")));
         }
-        return Optional.of(new Answer(hex(status.at("/header/member_id")), !status.has("errors"), members));
+        return Optional.of(new Answer(id, !status.has("errors"), advertisesItsUrl, members));
     }
 
     private static String hex(JsonNode id) {
@@ -81,13 +86,15 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
                         .noneMatch(it -> it.isLearner() && !(it.hasStarted() && pids.containsKey(it.node())));
     }
 
-    /** Whether, besides, every running node is a voter that is listed at its own peer URL. */
+    /** Whether, besides, every running node is a voter that is listed at its own URLs. */
     boolean isFlawless() {
         return isHealthy() && answers.size() == pids.size() && hasCorrectUrls();
     }
 
     boolean hasCorrectUrls() {
-        return answers.entrySet().stream()
-                .allMatch(it -> members().contains(new Member(it.getValue().id(), it.getKey(), false, true)));
+        return answers.values().stream().allMatch(Answer::advertisesItsUrl)
+                && answers.entrySet().stream()
+                        .allMatch(it ->
+                                members().contains(new Member(it.getValue().id(), it.getKey(), false, true)));
     }
 }

@@ -24,7 +24,6 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.RealComponents;
-import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
@@ -42,21 +41,32 @@ final class OperatedLab implements AutoCloseable {
     private final Path folder;
     private final String engine;
     private final CommandLineLab lab;
+    private final Firewall firewall;
+    private final long startNanos = System.nanoTime();
     private final StringBuilder transcript = new StringBuilder();
     private final Map<String, String> variables = new HashMap<>(Map.of("ETCDCTL_API", "3"));
+    private boolean usesTls;
 
     OperatedLab(Path folder, String engine) throws IOException {
         this.folder = folder.toRealPath();
         this.engine = engine;
         lab = new CommandLineLab(folder);
         lab.export("TURTLED_JIT", "c1");
+        variables.put("TURTLED_JIT", "c1");
+        firewall = new Firewall(lab.network().prefix());
     }
 
-    /** Creates the lab, with a quota that is quick to fill and passwords that are quick to check. */
-    void create(int nodes) {
-        var result =
-                labctl("up %d --engine %s --set quota-backend-bytes=4M --set bcrypt-cost=4".formatted(nodes, engine));
-        assertThat(result.exitCode()).isZero();
+    /** Creates the lab with these arguments of {@code labctl up}. */
+    void create(String arguments) {
+        usesTls = arguments.contains("--tls");
+        succeed("up " + arguments + " --engine " + engine);
+    }
+
+    /** Runs a command of labctl that must exit with 0, and returns its output. */
+    String succeed(String line) {
+        var result = labctl(line);
+        assertThat(result.exitCode()).as("labctl %s%n%s", line, result.output()).isZero();
+        return result.output();
     }
 
     /** Runs labctl inside this JVM, since starting one for each command would triple the cost of a seed. */
@@ -80,22 +90,28 @@ final class OperatedLab implements AutoCloseable {
         record(line, lab.finish(lab.startScript(line, "output")));
     }
 
-    /** Ends a command of labctl as soon as it has printed this text. */
-    void interrupt(String line, String text) throws IOException, InterruptedException {
+    /** Ends a command of labctl as soon as it has printed this text, and returns its output. */
+    String interrupt(String line, String text) throws IOException, InterruptedException {
         var command = lab.start(line);
         eventually("the command prints " + text, () -> lab.output().contains(text) || !command.isAlive());
         command.destroy();
-        record("labctl %s  # interrupted at '%s'".formatted(line, text), lab.finish(command));
+        return record("labctl %s  # interrupted at '%s'".formatted(line, text), lab.finish(command))
+                .output();
     }
 
     private CommandLineLab.Result record(String line, CommandLineLab.Result result) {
-        note("$ %s%n%s(exit code %d)".formatted(line, result.output(), result.exitCode()));
+        long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+        note("$ %s%n%s(exit code %d, at %d s)".formatted(line, result.output(), result.exitCode(), seconds));
         return result;
     }
 
     ShellOutput etcdctl(int node, String line) {
         var options = "--endpoints=%s --dial-timeout=%2$ds --command-timeout=%2$ds "
-                .formatted(lab.clientUrl(node), REQUEST_SECONDS);
+                .formatted(clientUrl(node), REQUEST_SECONDS);
+        if (usesTls) {
+            options += "--cacert=%1$s/ca.pem --cert=%1$s/client-root.pem --key=%1$s/client-root.key "
+                    .formatted(".lab/certs");
+        }
         var args = new ArrayList<>(List.of((options + line).split(" ", -1)));
         args.addFirst(RealComponents.etcdctl());
         return new LocalShell(TestTimeouts.ofSeconds(60))
@@ -121,18 +137,85 @@ final class OperatedLab implements AutoCloseable {
 
     /** Runs the restore command of the lab's engine. */
     void restore(int node, String flags) throws InterruptedException {
-        var data = folder.resolve(".lab/turtle" + node + "/data");
-        FileTree.remove(data);
-        var line = "snapshot restore %s --data-dir %s%s".formatted(folder.resolve("first.db"), data, flags);
-        if (engine.equals("etcd")) {
+        var files = files(node);
+        files.deleteData();
+        var line = "snapshot restore %s --data-dir %s%s".formatted(folder.resolve("first.db"), files.data(), flags)
+                + files.get("wal-dir").map(it -> " --wal-dir " + it).orElse("");
+        if (runsEtcd()) {
             change(node, line);
         } else {
             labctl("etcdutl " + line);
         }
     }
 
+    /** Sets a flag in a node's settings file, or removes it if there is no value. */
+    void edit(int node, String flag, Optional<String> value) throws IOException {
+        note("# the settings of turtle%d: %s %s"
+                .formatted(node, flag, value.map(it -> "= " + it).orElse("is removed")));
+        files(node).set(flag, value);
+    }
+
+    /** Moves the data-dir or wal-dir of a stopped node, changes the setting to match, and returns the new place. */
+    Path moveDirectory(int node, String flag) throws IOException {
+        var files = files(node);
+        var source = flag.equals("wal-dir") ? files.wal() : files.data();
+        var target = Files.createTempDirectory(Files.createDirectories(files.otherDisk()), "moved")
+                .resolve(flag);
+        if (Files.exists(source)) {
+            Files.move(source, target);
+        }
+        edit(node, flag, Optional.of(target.toString()));
+        return target;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    NodeFiles files(int node) {
+        return new NodeFiles(folder, node);
+    }
+
+    Firewall firewall() {
+        return firewall;
+    }
+
+    boolean runsEtcd() {
+        return engine.equals("etcd");
+    }
+
+    /** The path of the engine's database within a data directory. */
+    String databaseName() {
+        return runsEtcd() ? "member/snap/db" : "member/state.mv";
+    }
+
+    String scheme() {
+        return usesTls ? "https" : "http";
+    }
+
+    String address(int node) {
+        return lab.address(node);
+    }
+
+    /** An address of the lab's network to which this node can move. */
+    String spareAddress(int node) {
+        return lab.address(200 + node);
+    }
+
     String peerUrl(int node) {
-        return "http://%s:2380".formatted(lab.address(node));
+        return readUrl(node, "listen-peer-urls", 2380);
+    }
+
+    String clientUrl(int node) {
+        return readUrl(node, "listen-client-urls", 2379);
+    }
+
+    /** The URL in the node's settings file if it is valid, and otherwise the one that the lab gives the node. */
+    private String readUrl(int node, String flag, int port) {
+        return files(node)
+                .get(flag)
+                .filter(it -> it.startsWith(scheme() + "://" + lab.network().prefix() + "."))
+                .orElseGet(() -> "%s://%s:%d".formatted(scheme(), address(node), port));
     }
 
     /** The number of the node that has or would have this peer URL; otherwise 0. */
@@ -195,7 +278,9 @@ final class OperatedLab implements AutoCloseable {
 
     @Override
     public void close() {
-        killAll();
-        assertThat(labctl("down").exitCode()).isZero();
+        try (firewall) {
+            killAll();
+        }
+        succeed("down");
     }
 }

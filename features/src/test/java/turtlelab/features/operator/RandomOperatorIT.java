@@ -7,24 +7,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
-import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.NeedsProgram;
-import turtlelab.drivers.exec.ShellOutput;
 
 /**
- * Tests that no verdict of labctl is false after a short sequence of mishaps, and that typing doctor's advice ends in a
+ * Tests that no verdict of labctl is false after a short sequence of mishaps, and that typing its advice ends in a
  * healthy cluster with its keys. {@code -Doperator.first=N -Doperator.seeds=N} choose the seeds, and {@code
  * -Dlab.engine=etcd} the engine.
  */
@@ -32,17 +27,17 @@ import turtlelab.drivers.exec.ShellOutput;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads the process table from /proc")
 class RandomOperatorIT {
     private static final int MAX_MISHAPS = 3;
-    private static final int MAX_ROUNDS = 6;
-    private static final Pattern COMMAND = Pattern.compile("`\\S*labctl ([^`]+)`");
+
+    /** A quota that is quick to fill, and passwords that are quick to check. */
+    private static final String SETTINGS = " --set quota-backend-bytes=4M --set bcrypt-cost=4";
 
     @TempDir
     Path folder;
 
-    private final KeyLedger keys = new KeyLedger();
     private String engine = System.getProperty("lab.engine", "turtled");
 
     private interface Sequence {
-        void apply(RandomOperator operator) throws IOException, InterruptedException;
+        void apply(RepairDrill drill, ClusterTruth start) throws IOException, InterruptedException;
     }
 
     static LongStream seeds() {
@@ -55,25 +50,28 @@ class RandomOperatorIT {
     void verdictsAreTrueAndTheAdviceRepairs(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         int nodes = random.nextInt(4) == 0 ? 1 : 3;
-        var mishaps = random.ints(random.nextInt(1, MAX_MISHAPS + 1), 0, Mishap.values().length)
-                .mapToObj(List.of(Mishap.values())::get)
+        var mishaps = Stream.generate(() -> Mishap.draw(random))
+                .limit(random.nextInt(1, MAX_MISHAPS + 1))
                 .toList();
-        play(nodes, random, operator -> {
-            operator.lab().note("# seed %d: %s".formatted(seed, mishaps));
-            var truth = ClusterTruth.of(operator.lab());
+        boolean usesTls = random.nextInt(5) == 0 || mishaps.contains(Mishap.INVALIDATE_CERTIFICATE);
+        play(nodes + (usesTls ? " --tls" : ""), random.nextBoolean(), (drill, start) -> {
+            drill.lab.note("# seed %d: %s".formatted(seed, mishaps));
+            var truth = start;
             for (var mishap : mishaps) {
-                keys.write(operator.lab(), truth);
-                operator.cause(mishap, truth);
-                truth = ClusterTruth.of(operator.lab());
+                drill.keys.write(truth);
+                // Each mishap has its own generator, so that one that is skipped does not change the others.
+                new RandomOperator(drill.lab, drill, random.split()).cause(mishap, truth);
+                truth = ClusterTruth.of(drill.lab);
             }
-            keys.write(operator.lab(), truth);
+            drill.keys.write(truth);
         });
     }
 
     @Test
     void aMemberThatNeverStartedIsSeenAndStarted() throws Exception {
-        play(1, new SplittableRandom(0), operator -> {
-            var lab = operator.lab();
+        play("1", false, (drill, _) -> {
+            var lab = drill.lab;
+            drill.causes.noteApplied(List.of("member-unstarted"));
             assertThat(lab.change(1, "member add turtle2 --learner --peer-urls=" + lab.peerUrl(2)))
                     .isTrue();
         });
@@ -81,7 +79,10 @@ class RandomOperatorIT {
 
     @Test
     void theWrongPeerUrlAfterARestoreIsSeenAndCorrected() throws Exception {
-        play(1, new SplittableRandom(0), it -> it.restore(List.of(1), false));
+        play("1", false, (drill, _) -> {
+            drill.causes.noteApplied(List.of("peer-url"));
+            new RandomOperator(drill.lab, drill, new SplittableRandom(0)).restore(List.of(1), false);
+        });
     }
 
     /** An etcd on a copy of turtle3's data may rename that member before it exits. A setting does so every time. */
@@ -89,8 +90,9 @@ class RandomOperatorIT {
     @NeedsEtcd
     void aNodeIsReplacedAlthoughAnotherMemberHasItsName() throws Exception {
         engine = "etcd";
-        play(3, new SplittableRandom(0), operator -> {
-            var lab = operator.lab();
+        play("3", false, (drill, _) -> {
+            var lab = drill.lab;
+            drill.causes.noteApplied(List.of("member-name"));
             var rename = "sed -i '/^ETCD_NAME=/s/turtle./%s/' .lab/turtle3/*.conf";
             lab.labctl("stop turtle3");
             lab.shell(rename.formatted("turtle2"));
@@ -106,66 +108,17 @@ class RandomOperatorIT {
         });
     }
 
-    private void play(int nodes, RandomGenerator random, Sequence sequence) throws Exception {
+    private void play(String arguments, boolean prefersStatus, Sequence sequence) throws Exception {
         try (var lab = new OperatedLab(folder, engine)) {
             try {
-                lab.create(nodes);
-                keys.write(
-                        lab,
-                        eventually("the new lab is healthy", () -> ClusterTruth.of(lab), ClusterTruth::isFlawless));
+                var drill = new RepairDrill(lab);
+                var start = drill.begin(arguments + SETTINGS, 1);
                 assertThat(lab.etcdctl(1, "snapshot save first.db").succeeded()).isTrue();
-                sequence.apply(new RandomOperator(lab, keys, random));
-                followAdvice(lab);
-                checkRepaired(lab);
+                sequence.apply(drill, start);
+                drill.repair(prefersStatus);
             } finally {
                 System.out.println(lab.transcript());
             }
-        }
-    }
-
-    private void followAdvice(OperatedLab lab) throws InterruptedException {
-        for (int round = 0; ; round++) {
-            var advice = new VerdictAudit(lab)
-                    .run()
-                    .lines()
-                    .filter(it -> it.strip().startsWith("fix: "))
-                    .collect(Collectors.joining("\n"));
-            var commands =
-                    COMMAND.matcher(advice).results().map(it -> it.group(1)).toList();
-            if (commands.isEmpty()) {
-                return;
-            }
-            assertThat(round).as("the rounds of advice").isLessThan(MAX_ROUNDS);
-            keys.noteAdvice(advice);
-            for (var command : commands) {
-                lab.labctl(command);
-            }
-        }
-    }
-
-    private void checkRepaired(OperatedLab lab) {
-        var truth = eventually(
-                "the repaired lab is healthy",
-                TestTimeouts.ofSeconds(15),
-                () -> ClusterTruth.of(lab),
-                ClusterTruth::isFlawless);
-        assertThat(truth.answers().keySet()).containsExactlyElementsOf(lab.nodes());
-        eventually(
-                "a write succeeds",
-                TestTimeouts.ofSeconds(15),
-                () -> lab.etcdctl(1, "put key/last value"),
-                ShellOutput::succeeded);
-        for (int node : lab.nodes()) {
-            var stored = eventually(
-                    "the keys are read",
-                    () -> lab.etcdctl(node, "get key/ --prefix --keys-only"),
-                    ShellOutput::succeeded);
-            var missing = new TreeSet<>(keys.required());
-            missing.add("key/last");
-            stored.out().lines().forEach(missing::remove);
-            assertThat(missing)
-                    .as("the acknowledged keys that turtle%d lacks", node)
-                    .isEmpty();
         }
     }
 }

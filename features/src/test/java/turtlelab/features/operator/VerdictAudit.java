@@ -6,29 +6,35 @@ import static turtlelab.common.fixture.Eventually.eventually;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
 
-/** A comparison of labctl's verdicts with the truth. */
-record VerdictAudit(OperatedLab lab) {
+/**
+ * A comparison of labctl's verdicts with the truth.
+ *
+ * @param mayHideFlaw whether a cluster in which all nodes serve may still have a problem
+ */
+record VerdictAudit(OperatedLab lab, boolean mayHideFlaw) {
     private static final int MAX_ATTEMPTS = 5;
 
     /** What the commands have said about one state. */
-    private record Verdicts(CommandLineLab.Result status, CommandLineLab.Result doctor, CommandLineLab.Result whatIf) {}
+    record Verdicts(CommandLineLab.Result status, CommandLineLab.Result doctor, ClusterTruth truth) {}
 
     /**
-     * Fails if a verdict is false, and returns what doctor has printed. Verdicts count only if the truth was the same
+     * Fails if a verdict is false, and returns what was printed. Verdicts count only if the truth was the same
      * before and after them, since an election or an exit may be under way.
      */
-    String run() throws InterruptedException {
+    Verdicts run() throws InterruptedException {
         var before = ClusterTruth.of(lab);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            var verdicts = new Verdicts(lab.labctl("status"), lab.labctl("doctor"), lab.labctl("what-if kill turtle1"));
+            var verdicts = new Verdicts(lab.labctl("status"), lab.labctl("doctor"), before);
+            boolean isKillSafe = !before.pids().isEmpty()
+                    && lab.labctl("what-if kill turtle1").exitCode() == 0;
             var after = ClusterTruth.of(lab);
             lab.note("# " + after);
             if (after.equals(before)) {
                 checkStatus(verdicts.status(), after);
                 checkDoctor(verdicts.doctor(), after);
-                checkWhatIf(verdicts.whatIf(), after);
+                checkWhatIf(isKillSafe, after);
                 checkUp(after);
-                return verdicts.doctor().output();
+                return verdicts;
             }
             before = after;
         }
@@ -40,7 +46,7 @@ record VerdictAudit(OperatedLab lab) {
             assertThat(status.exitCode())
                     .as("the exit code of status in an unhealthy cluster")
                     .isEqualTo(5);
-        } else if (truth.isFlawless() && status.exitCode() != 0) {
+        } else if (truth.isFlawless() && !mayHideFlaw && status.exitCode() != 0) {
             // A stall of the host makes one probe time out, and that verdict is true of its moment.
             eventually(
                     "status finds the cluster healthy",
@@ -67,15 +73,15 @@ record VerdictAudit(OperatedLab lab) {
                     .as("the exit code of doctor in a flawed cluster")
                     .isEqualTo(7);
         }
-        if (truth.isFlawless()) {
+        if (truth.isFlawless() && !mayHideFlaw) {
             assertThat(doctor.exitCode())
                     .as("the exit code of doctor in a healthy cluster")
                     .isZero();
         }
     }
 
-    private static void checkWhatIf(CommandLineLab.Result whatIf, ClusterTruth truth) {
-        if (whatIf.exitCode() == 0) {
+    private static void checkWhatIf(boolean isKillSafe, ClusterTruth truth) {
+        if (isKillSafe) {
             long left = truth.answers().keySet().stream().filter(it -> it != 1).count();
             assertThat(truth.members())
                     .as("the members of a cluster in which a kill is safe")
