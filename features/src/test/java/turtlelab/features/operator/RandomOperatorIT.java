@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.NeedsProgram;
 
@@ -83,6 +84,15 @@ class RandomOperatorIT {
             drill.causes.noteApplied(List.of("peer-url"));
             new RandomOperator(drill.lab, drill, new SplittableRandom(0)).restore(List.of(1), false);
         });
+    }
+
+    /** In seed 20 the Raft log lacks writes that the databases have. In 48 a copy answers for its original. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {20, 48})
+    @NeedsEtcd
+    void seedsThatOnceFailedOnEtcdPass(long seed) throws Exception {
+        engine = "etcd";
+        verdictsAreTrueAndTheAdviceRepairs(seed);
     }
 
     /** An etcd on a copy of turtle3's data may rename that member before it exits. A setting does so every time. */

@@ -166,7 +166,9 @@ public record LabEngine(LiveLab live) {
         }
     }
 
-    /** The error with which the node's etcd rejects its settings file. A start fails on it before anything is logged. */
+    /**
+     * The error with which the node's etcd rejects its settings file. A start fails on it before anything is logged.
+     */
     public Optional<String> findRejection(NodeSpec node) {
         try {
             if (etcd(node).isPresent()

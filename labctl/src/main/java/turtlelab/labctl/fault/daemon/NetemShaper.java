@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
@@ -67,19 +66,15 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
             Map<RelayLink, LinkFaults> links) {
         var commands = new ArrayList<String>();
         for (var peer : nodes) {
-            var matches = Stream.of("sport", "dport")
-                    .map(end -> "match ip dst %s/32 match ip %s %d 0xffff"
-                            .formatted(
-                                    placements.apply(peer).peer().host(),
-                                    end,
-                                    placements
-                                            .apply(end.equals("dport") ? peer : node)
-                                            .peer()
-                                            .port()));
-            addQueue(
-                    commands,
-                    links.getOrDefault(new RelayLink(node.name(), peer.name()), LinkFaults.NONE),
-                    matches.toList());
+            var remote = placements.apply(peer).peer();
+            var match = "match ip dst %s/32 match ip %s %d 0xffff";
+            var matches = List.of(
+                    match.formatted(
+                            remote.host(),
+                            "sport",
+                            placements.apply(node).peer().port()),
+                    match.formatted(remote.host(), "dport", remote.port()));
+            addQueue(commands, links.getOrDefault(new RelayLink(node.name(), peer.name()), LinkFaults.NONE), matches);
         }
         // netem delays only what is sent, so a response also bears the latency of its request.
         var requests = new RelayLink(RelayLink.CLIENTS, node.name());

@@ -44,19 +44,11 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
             Map<RelayLink, LinkFaults> faults) {
         var in = new StringBuilder();
         for (var peer : nodes) {
-            for (var end : List.of("sport", "dport")) {
-                in.append(rule(
-                        "ip saddr %s tcp %s %d"
-                                .formatted(
-                                        placements.apply(peer).peer().host(),
-                                        end,
-                                        placements
-                                                .apply(end.equals("sport") ? peer : node)
-                                                .peer()
-                                                .port()),
-                        new RelayLink(peer.name(), node.name()),
-                        faults));
-            }
+            var remote = placements.apply(peer).peer();
+            int ownPort = placements.apply(node).peer().port();
+            var link = new RelayLink(peer.name(), node.name());
+            in.append(rule("ip saddr %s tcp sport %d".formatted(remote.host(), remote.port()), link, faults));
+            in.append(rule("ip saddr %s tcp dport %d".formatted(remote.host(), ownPort), link, faults));
         }
         var clients = new RelayLink(RelayLink.CLIENTS, node.name());
         in.append(rule("tcp dport " + placements.apply(node).client().port(), clients, faults));

@@ -9,7 +9,9 @@ import turtlelab.labctl.render.ProgressReporter;
 /** The steps that make a stopped node ready to become a new member. Each says what it has changed. */
 record NodeReset(LiveLab lab, ProgressReporter progress) {
 
-    /** Undoes the edits of its settings, any of which could keep it from starting. A node that was moved stays there. */
+    /**
+     * Undoes the edits of its settings, any of which could keep it from starting. A node that was moved stays there.
+     */
     void resetSettings(NodeSpec node) {
         var settings = lab.settings(node);
         if (settings.read().isEmpty()) {

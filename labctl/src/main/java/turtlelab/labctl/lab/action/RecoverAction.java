@@ -20,8 +20,8 @@ import turtlelab.labctl.lab.RecoverySource;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An action that prepares the nodes of an existing lab for a new cluster, which {@link StartAction} then starts. The lab
- * keeps its nodes, programs, settings and certificates. No data is moved before the new data of all nodes is ready.
+ * An action that prepares the nodes of an existing lab for a new cluster, which {@link StartAction} then starts. The
+ * lab keeps its nodes, programs, settings and certificates. No data is moved before the new data of all nodes is ready.
  */
 public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
 

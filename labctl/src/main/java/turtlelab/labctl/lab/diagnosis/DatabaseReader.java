@@ -15,7 +15,9 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.status.ExitError;
 
-/** A reader of either engine's database. It works on a copy, and with turtled, since etcd's tools hang on some damage. */
+/**
+ * A reader of either engine's database. It works on a copy, and with turtled, since etcd's tools hang on some damage.
+ */
 final class DatabaseReader {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int EXIT_REJECTED = 1;

@@ -57,7 +57,10 @@ record Evidence(
         return reported > 0 ? reported : of(node).data().database().revision();
     }
 
-    /** Whether the voters other than these nodes are enough for a quorum. Without a member list, all nodes count as voters. */
+    /**
+     * Whether the voters other than these nodes are enough for a quorum. Without a member list, all nodes count as
+     * voters.
+     */
     boolean hasQuorumWithout(Collection<NodeSpec> excluded) {
         if (status.members().isEmpty()) {
             return nodes.size() - Set.copyOf(excluded).size() >= Voters.quorum(nodes.size());
@@ -68,5 +71,13 @@ record Evidence(
                         it.node().isPresent() ? !excluded.contains(it.node().get()) : status.runs(it))
                 .count();
         return left >= status.voters().quorum();
+    }
+
+    /** Whether another node runs under this one's member ID. */
+    boolean hasRunningCopy(NodeSpec node) {
+        var id = status.member(node).map(it -> it.member().id());
+        return status.reports().stream()
+                .anyMatch(it ->
+                        it.isCopy() && it.status().map(NodeStatus::memberId).equals(id));
     }
 }

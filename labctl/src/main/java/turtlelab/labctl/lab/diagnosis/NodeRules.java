@@ -29,7 +29,9 @@ final class NodeRules {
         settings = new SettingRules(evidence, node);
     }
 
-    /** The cause that the node's own evidence shows. Empty if it is healthy, or if the cause may lie with the others. */
+    /**
+     * The cause that the node's own evidence shows. Empty if it is healthy, or if the cause may lie with the others.
+     */
     Optional<Finding> findOwnCause() {
         var harmful = settings.findHarmful();
         if (harmful.isPresent() && report.symptom() != Symptom.PAUSED) {
@@ -96,7 +98,9 @@ final class NodeRules {
         return node.failure().map(this::explainFailure).orElse(note(Cause.STOPPED));
     }
 
-    /** A member that has run must not start empty: it has forgotten its votes, and could help to elect an empty leader. */
+    /**
+     * A member that has run must not start empty: it has forgotten its votes, and could help to elect an empty leader.
+     */
     private boolean hasLostData() {
         if (node.data().hasWal()) {
             return false;
@@ -125,6 +129,10 @@ final class NodeRules {
             case OUT_OF_MEMORY -> problem(Cause.OUT_OF_MEMORY, symptom);
             case DISK_ERROR -> named.orElse(problem(Cause.DISK_ERROR, symptom));
             case REMOVED -> problem(Cause.REMOVED, symptom);
+            case SHORT_LOG ->
+                evidence.hasRunningCopy(node.node())
+                        ? problem(Cause.STOPPED, symptom + "; a node on a copy of its data has answered in its place")
+                        : problem(Cause.DATA_DAMAGED, symptom);
             case DAMAGED_DATA -> settings.blame(directories, symptom).orElse(problem(Cause.DATA_DAMAGED, symptom));
             case OTHER, NOT_STARTED -> named.orElseGet(() -> explainOtherFailure(symptom));
         };

@@ -20,7 +20,9 @@ import turtlelab.labctl.lab.status.NodeReport;
  */
 record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
 
-    /** No steps if the other voters are enough for a quorum, whether or not they form one now, and can repair the rest. */
+    /**
+     * No steps if the other voters are enough for a quorum, whether or not they form one now, and can repair the rest.
+     */
     List<RepairStep> plan() {
         var status = evidence.status();
         if (evidence.hasQuorumWithout(unusable)) {

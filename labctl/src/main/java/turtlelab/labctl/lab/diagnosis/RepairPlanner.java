@@ -14,8 +14,8 @@ import turtlelab.labctl.lab.diagnosis.RepairStep.Loss;
 import turtlelab.labctl.lab.status.NodeReport;
 
 /**
- * A pure function from causes to the next steps of a repair. It plans one stage, since each changes what is known. Stages
- * that lose nothing come first, and a node's data is given up only for a cause that proves it unusable.
+ * A pure function from causes to the next steps of a repair. It plans one stage, since each changes what is known.
+ * Stages that lose nothing come first, and a node's data is given up only for a cause that proves it unusable.
  */
 record RepairPlanner(Evidence evidence, List<Finding> findings) {
 
@@ -87,6 +87,9 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         findings.forEach(it -> removeCause(it).ifPresent(steps::add));
         steps.addAll(renew(
                 with(Cause.CERTIFICATE).stream().filter(Finding::isProblem).toList()));
+        if (steps.isEmpty() && nodesWith(Cause.STOPPED).stream().anyMatch(evidence::hasRunningCopy)) {
+            return replaceCopies();
+        }
         var reconfigured = nodesWith(Cause.SETTING).stream().filter(this::runs).toList();
         if (!reconfigured.isEmpty()) {
             steps.add(RepairStep.run(Action.RESTART, "restart").on(reconfigured));
@@ -105,6 +108,19 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
             steps.add(start(stopped));
         }
         return steps;
+    }
+
+    /** A member can return only once its copy is stopped, and the leader has forgotten what the copy acknowledged. */
+    private List<RepairStep> replaceCopies() {
+        var unusable = unusableNodes();
+        var others = evidence.nodes().stream()
+                .map(NodeEvidence::node)
+                .filter(it -> !unusable.contains(it))
+                .toList();
+        return List.of(
+                RepairStep.run(Action.STOP, "stop").on(unusable),
+                RepairStep.run(Action.RESTART, "restart").on(others),
+                replace(unusable));
     }
 
     private static Optional<RepairStep> removeCause(Finding finding) {

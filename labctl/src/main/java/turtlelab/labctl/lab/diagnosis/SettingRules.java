@@ -35,7 +35,10 @@ record SettingRules(Evidence evidence, NodeEvidence node) {
         return Optional.empty();
     }
 
-    /** An edit after which the member list sends clients to an address that is not the node's. Host names are not resolved. */
+    /**
+     * An edit after which the member list sends clients to an address that is not the node's. Host names are not
+     * resolved.
+     */
     Optional<Finding> findWrongClientUrl() {
         var published = member().map(RemoteMember::clientUrls).orElse(List.of());
         var own = node.network().urls().client();

@@ -13,14 +13,16 @@ public record ExitError(Kind kind, String message) {
         DISK_ERROR("input/output error|read-only file system|permission denied|too many open files"),
         OUT_OF_MEMORY("OutOfMemoryError|out of memory|cannot allocate memory"),
         REMOVED("permanently removed from the cluster"),
-        DAMAGED_DATA(
-                ExitMarker.DAMAGED_DATA
-                        + "|(^|: |\\()(wal|walpb|snap|proto): |read wal error|failed to (read|repair) WAL"
-                        + "|cannot use none as id"
-                        + "|raft log corrupted|is out of range \\[|missing log entry|found data inconsistency"
-                        + "|invalid database|checksum error|file size too small|freepages: |invalid freelist"
-                        + "|Page expected to be"
-                        + "|database (snapshot )?file|recover(ing)? (v3 )?backend|failed to unmarshal|unmarshal should never fail"),
+        /** The leader remembers entries as acknowledged that the log lacks. */
+        SHORT_LOG("tocommit\\(|raft log corrupted"),
+        DAMAGED_DATA(ExitMarker.DAMAGED_DATA
+                + "|(^|: |\\()(wal|walpb|snap|proto): |read wal error|failed to (read|repair) WAL"
+                + "|cannot use none as id"
+                + "|is out of range \\[|missing log entry|found data inconsistency"
+                + "|invalid database|checksum error|file size too small|freepages: |invalid freelist"
+                + "|Page expected to be"
+                + "|database (snapshot )?file|recover(ing)? (v3 )?backend"
+                + "|failed to unmarshal|unmarshal should never fail"),
         OTHER(""),
         /** The start has failed without an error in the log. */
         NOT_STARTED("");

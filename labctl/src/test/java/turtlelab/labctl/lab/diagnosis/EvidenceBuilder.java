@@ -102,7 +102,7 @@ final class EvidenceBuilder {
             };
             boolean responds = runs && symptom != Symptom.PAUSED && symptom != Symptom.NO_RESPONSE;
             var status = new NodeStatus(
-                    id,
+                    symptom == Symptom.COPY ? id - 1 : id,
                     symptom == Symptom.NO_LEADER ? 0 : 1,
                     2,
                     30,
@@ -129,7 +129,7 @@ final class EvidenceBuilder {
                     member,
                     Optional.of(spec),
                     symptom.health(),
-                    report(id).status(),
+                    report(id).status().filter(it -> it.memberId() == id),
                     Optional.of(urls.peer()).filter(it -> !it.equals(listedUrls.peer())));
         }
 

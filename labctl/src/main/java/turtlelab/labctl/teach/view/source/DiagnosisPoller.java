@@ -29,7 +29,9 @@ final class DiagnosisPoller {
         this.listener = listener;
     }
 
-    /** Returns how long the next poll can wait without a change. Trouble must last for two polls, unlike an election. */
+    /**
+     * Returns how long the next poll can wait without a change. Trouble must last for two polls, unlike an election.
+     */
     Duration poll(LiveLab lab, Map<String, NodeHealthTracker> nodes) throws InterruptedException {
         var provider = LabProvider.of(lab);
         // In an exercise the participant is to find the cause, and a fault is shown already.
