@@ -61,6 +61,18 @@ class FieldCasesIT {
     }
 
     @Test
+    void aMemberThatSkipsWritesAfterLosingTheEndOfItsWalIsNotHealthy() throws Exception {
+        drill.begin("1", KEYS);
+        lab.succeed("stop");
+        lab.shell("truncate -s 700 .lab/turtle1/data/member/wal/*.wal");
+        drill.noteDamage(1);
+        lab.labctl("start");
+
+        assertThat(lab.labctl("status").exitCode()).isEqualTo(5);
+        repair("data-damaged");
+    }
+
+    @Test
     void theKeysSurviveWalDamageOnAllMembers() throws Exception {
         drill.begin("3", KEYS);
         // A clean stop writes the last keys to the database, which the kill of the fault would not.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.NeedsProgram;
 
@@ -92,6 +94,14 @@ class RandomOperatorIT {
     @NeedsEtcd
     void seedsThatOnceFailedOnEtcdPass(long seed) throws Exception {
         engine = "etcd";
+        verdictsAreTrueAndTheAdviceRepairs(seed);
+    }
+
+    /** In both seeds one restored node was preferred to the two others. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {153, 160})
+    @Tag(LongTags.EXTENDED)
+    void seedsThatOnceFailedPass(long seed) throws Exception {
         verdictsAreTrueAndTheAdviceRepairs(seed);
     }
 

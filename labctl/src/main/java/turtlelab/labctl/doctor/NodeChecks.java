@@ -51,7 +51,7 @@ record NodeChecks(LiveLab lab) {
                     findings.add(Diagnostic.ok(report.node().name() + ": healthy"));
                 }
             }
-            diagnosis.checks().forEach(it -> findings.add(Diagnostic.ok(it)));
+            findings.addAll(diagnosis.checks());
             for (var it : diagnosis.findings()) {
                 var level = it.isProblem() ? Diagnostic.Level.PROBLEM : Diagnostic.Level.NOTE;
                 var fix = it.cause() == Cause.SLOW_DISK ? "" : diagnosis.fix();

@@ -38,6 +38,7 @@ import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.lab.action.UpgradeAction;
+import turtlelab.labctl.lab.diagnosis.ClusterRecord;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
@@ -331,7 +332,9 @@ public final class LabProvider {
     }
 
     private void requireOneCluster() throws InterruptedException {
-        LabDiagnosis.requireOneCluster(lab, probe.probeRoles());
+        var status = probe.probeRoles();
+        LabDiagnosis.requireOneCluster(lab, status);
+        new ClusterRecord(lab).recordIfWhole(status);
     }
 
     private LabException explain(HealthWaiter.NotHealthyException failure) throws InterruptedException {

@@ -138,4 +138,15 @@ class ReplaceCommandIT {
         assertThat(replaced.exitCode()).isEqualTo(1);
         assertThat(replaced.err()).contains("turtle9");
     }
+
+    @Test
+    void noNodeStartsUntilAnInterruptedRestoreIsRepeated() {
+        driver.readOnly.add("turtle2");
+        assertThat(labctl("restart", "--empty").exitCode()).isEqualTo(4);
+        driver.readOnly.clear();
+
+        assertThat(labctl("up").err()).contains("a restore was interrupted");
+        assertThat(labctl("restart", "--empty").exitCode()).isZero();
+        assertThat(driver.acts).containsOnlyOnce("set aside the data of turtle1", "launch turtle1");
+    }
 }

@@ -25,6 +25,18 @@ import turtlelab.labctl.render.ProgressReporter;
  */
 public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
 
+    private static final String STAGE = "recovery";
+    private static final String SETTING_ASIDE = "setting-aside";
+    private static final String INSTALLING = "installing";
+    private static final String DONE = "done";
+
+    /** Throws a {@link LabException} after an interruption, since a node without its new data would start empty. */
+    static void requireFinished(LiveLab lab) {
+        if (!lab.folder().saved(STAGE).orElse(DONE).equals(DONE)) {
+            throw LabException.refused("a restore was interrupted: repeat `labctl restart` with its --from or --empty");
+        }
+    }
+
     public void run(RecoverySource source) throws InterruptedException {
         var nodes = lab.spec().nodes();
         lab.faultDaemon().requireFullSpeed("the new cluster would not start in time");
@@ -43,8 +55,8 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
             if (snapshot.isPresent()) {
                 restore.stage(snapshot.get(), cluster, staging);
             }
+            clearData(nodes);
             for (var node : nodes) {
-                reset.setDataAside(node);
                 lab.settings(node)
                         .provision(
                                 new BootstrapConfig(cluster, "new", Map.of()),
@@ -53,11 +65,27 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
             if (snapshot.isPresent()) {
                 install(nodes, staging);
             }
+            lab.folder().save(STAGE, DONE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             FileTree.remove(staging);
         }
+    }
+
+    /** What an interrupted attempt has installed must not displace the old data. */
+    private void clearData(List<NodeSpec> nodes) {
+        if (wasInstalling()) {
+            nodes.forEach(it -> NodeData.of(lab, it).delete());
+            return;
+        }
+        lab.folder().save(STAGE, SETTING_ASIDE);
+        nodes.forEach(new NodeReset(lab, progress)::setDataAside);
+        lab.folder().save(STAGE, INSTALLING);
+    }
+
+    private boolean wasInstalling() {
+        return lab.folder().saved(STAGE).equals(Optional.of(INSTALLING));
     }
 
     private Optional<SnapshotTool> open(RecoverySource source, Path staging) throws InterruptedException, IOException {
@@ -78,7 +106,7 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
     /** After an interruption, the database is among the old data. */
     private Path copyDatabase(NodeSpec node, Path staging) throws InterruptedException, IOException {
         var current = NodeData.of(lab, node);
-        var data = current.hasDatabase() ? current : current.in(current.oldCopy());
+        var data = current.hasDatabase() && !wasInstalling() ? current : current.in(current.oldCopy());
         if (!data.hasDatabase()) {
             throw LabException.invalid("--from: %s has no database at %s: name another node, or a snapshot"
                     .formatted(node.name(), current.database()));

@@ -12,8 +12,8 @@ import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.ClusterRecord;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
-import turtlelab.labctl.lab.diagnosis.ReplacementRecord;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -93,9 +93,10 @@ public final class ReplaceAction {
         var probe = new ClusterProbe(lab);
         var roles = probe.probeRoles();
         var status = probe.compareHashes(roles).applyTo(roles);
+        new ClusterRecord(lab).recordIfWhole(status);
         for (var node : nodes) {
             if (status.report(node).symptom() == Symptom.DIVERGED) {
-                status.member(node).ifPresent(it -> new ReplacementRecord(lab.folder()).recordDiverged(it.member()));
+                status.member(node).ifPresent(it -> new ClusterRecord(lab).recordDiverged(it.member()));
                 throw LabException.unhealthy(
                         LabDiagnosis.of(lab, status).explain(node.name() + " was replaced, but has other keys"));
             }

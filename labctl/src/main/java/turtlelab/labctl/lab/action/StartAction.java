@@ -50,6 +50,7 @@ public final class StartAction {
      *     dies or is not healthy in time
      */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
+        RecoverAction.requireFinished(lab);
         var states = probeMachines();
         checkAllProvisioned(states);
         InParallel.forEach(nodes, node -> lab.engine().install(node, progress));

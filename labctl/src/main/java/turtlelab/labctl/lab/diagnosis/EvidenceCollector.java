@@ -16,6 +16,7 @@ import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.ConsistentIndexProbe;
 import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.HashComparison;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -23,13 +24,13 @@ import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.PortProbe;
 import turtlelab.labctl.lab.status.Symptom;
 
-/** A collector of what a snapshot does not show. It changes nothing in the lab, and causes no Raft traffic. */
+/** A collector of what a snapshot does not show. It changes nothing in the lab, and writes nothing to the Raft log. */
 record EvidenceCollector(LiveLab lab, LabConditions conditions) {
 
     Evidence collect(LabStatus snapshot) throws InterruptedException {
         var hashes =
                 conditions.isSlowed() ? new HashComparison(Map.of()) : new ClusterProbe(lab).compareHashes(snapshot);
-        var status = hashes.applyTo(snapshot);
+        var status = hashes.applyTo(new ConsistentIndexProbe(lab).check(snapshot));
         var nodes = InParallel.map(
                 status.reports(),
                 it -> it.hasLostMachine() || it.symptom() == Symptom.UNPROVISIONED ? ofAbsent(it.node()) : collect(it));
@@ -43,7 +44,8 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 conditions,
                 status.hasRunningNode() && lab.faultDaemon().hasDied(),
                 hashes.showsAgreement(status),
-                new ReplacementRecord(lab.folder()).hasDiverged(status),
+                new ClusterRecord(lab).hasDiverged(status),
+                new ClusterRecord(lab).isNewMinority(status),
                 findNextNode(status));
     }
 

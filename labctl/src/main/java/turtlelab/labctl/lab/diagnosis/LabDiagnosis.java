@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.LabStatus;
 
 /**
  * What is wrong with a lab, and what to do about it.
  *
  * @param plan the next steps, to be taken in their order; empty if there is nothing to do
- * @param checks what was checked beyond the snapshot, and found in order
+ * @param checks the checks beyond the snapshot that have passed, or could not be made
  */
-public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<String> checks) {
+public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<Diagnostic> checks) {
     public static final LabDiagnosis NONE = new LabDiagnosis(List.of(), List.of(), List.of());
 
     /** Gathers the evidence that the snapshot lacks, and diagnoses the lab. */
@@ -33,13 +34,15 @@ public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<S
 
     static LabDiagnosis of(Evidence evidence) {
         var findings = CauseFinder.find(evidence);
-        var checks = new ArrayList<String>();
+        var checks = new ArrayList<Diagnostic>();
         if (!evidence.certificates().isEmpty() && findings.stream().noneMatch(it -> it.cause() == Cause.CERTIFICATE)) {
-            checks.add("all %d certificates are valid"
-                    .formatted(evidence.certificates().size()));
+            checks.add(Diagnostic.ok("all %d certificates are valid"
+                    .formatted(evidence.certificates().size())));
         }
         if (evidence.hashesAgree() && evidence.status().members().size() > 1) {
-            checks.add("all members have the same hash of their keys");
+            checks.add(Diagnostic.ok("all members have the same hash of their keys"));
+        } else if (!evidence.hashesAgree() && evidence.status().isHealthy()) {
+            checks.add(Diagnostic.note("the keys were not compared, since not all members gave a comparable hash", ""));
         }
         return new LabDiagnosis(findings, new RepairPlanner(evidence, findings).plan(), checks);
     }

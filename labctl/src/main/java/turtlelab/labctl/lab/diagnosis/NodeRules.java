@@ -42,7 +42,12 @@ final class NodeRules {
             case PAUSED -> Optional.of(note(Cause.PAUSED));
             case MACHINE_LOST -> Optional.of(problem(Cause.MACHINE_LOST));
             case DISPLACED -> Optional.of(explainTakenAddress());
-            case REMOVED -> Optional.of(explainRemoval());
+            case REMOVED ->
+                Optional.of(
+                        evidence.isNewMinority() && report.process().isEmpty()
+                                ? explainStopBesideNewCluster()
+                                : explainRemoval());
+            case SHORT_LOG -> Optional.of(problem(Cause.DATA_DAMAGED));
             case COPY, OTHER_CLUSTER -> Optional.of(problem(Cause.FOREIGN_DATA));
             case DIVERGED, DISPUTED -> Optional.of(problem(Cause.DATA_DIVERGED));
             case STOPPED, EXITED -> Optional.of(explainStop());
@@ -75,6 +80,17 @@ final class NodeRules {
                 status.otherMembers().stream().anyMatch(it -> it.member().started());
         return settings.blame(mayBeListed ? node.editsOf(NodeConf.PEER_URLS) : List.of(), "no member has its peer URL")
                 .orElse(problem(Cause.REMOVED).asNote());
+    }
+
+    /** A node was never removed from a cluster that was founded without it, and may have the majority's keys. */
+    private Finding explainStopBesideNewCluster() {
+        var finding = explainStop();
+        return finding.cause() != Cause.STOPPED
+                ? finding
+                : problem(
+                        Cause.STOPPED,
+                        "it is stopped, and the running cluster was founded without it."
+                                + " Replace it instead of starting it only if you want that cluster's keys");
     }
 
     private Finding explainTakenAddress() {

@@ -14,7 +14,7 @@ import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 
 /**
- * The part of the plan for a cluster that cannot regain its quorum. It goes on with the data that has the highest revision.
+ * The part of the plan for a cluster that cannot regain its quorum. It goes on with the highest revision.
  *
  * @param unusable the nodes that cannot take part with the data that they have
  */
@@ -30,6 +30,9 @@ record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
                     .filter(it -> !unusable.contains(it.node()))
                     .max(Comparator.comparingLong(this::revisionOf));
             return evidence.hasReplacementDiverged() && source.isPresent() ? List.of(restore(source.get())) : List.of();
+        }
+        if (status.voters().hasQuorum() && status.otherMembers().stream().anyMatch(it -> !status.runs(it))) {
+            return List.of(); // A node whose keys differ still votes, so the absent members can be dealt with first.
         }
         var survivors = new ArrayList<>(status.reports());
         survivors.removeIf(it -> it.process().isEmpty()

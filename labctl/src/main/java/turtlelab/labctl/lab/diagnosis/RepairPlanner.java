@@ -204,7 +204,9 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                         .withRemark("to promote it"));
             }
         }
-        if (!unusable.isEmpty() && nodesWith(Cause.UNKNOWN).stream().allMatch(this::runs)) {
+        if (!unusable.isEmpty()
+                && evidence.hasQuorumWithout(unusable)
+                && nodesWith(Cause.UNKNOWN).stream().allMatch(this::runs)) {
             steps.add(replace(unusable));
         }
         return steps;

@@ -34,6 +34,9 @@ public record ClusterProbe(LiveLab lab) {
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
         var status =
                 compare(InParallel.map(lab.spec().nodes(), it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
+        if (ConsistentIndexProbe.isCalledFor(status)) {
+            status = new ConsistentIndexProbe(lab).check(status);
+        }
         return HashComparison.isCalledFor(status) ? compareHashes(status).applyTo(status) : status;
     }
 

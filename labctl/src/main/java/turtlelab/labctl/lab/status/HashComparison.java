@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import turtlelab.common.client.KeyHash;
 import turtlelab.common.client.NodeStatus;
+import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
 
 /** A comparison of the members' keys, by hashes that were taken at one revision or at one applied index. */
@@ -45,7 +46,9 @@ public record HashComparison(Map<NodeSpec, KeyHash> hashes) {
                 .toList();
     }
 
-    /** Marks the members that differ from a majority of the voters, or all of them if there is no such majority. */
+    /**
+     * Marks the members that differ from a majority of the started voters, or all of them if there is no such majority.
+     */
     public LabStatus applyTo(LabStatus status) {
         var reports = comparable(status).stream()
                 .filter(it -> hashes.containsKey(it.node()))
@@ -55,7 +58,8 @@ public record HashComparison(Map<NodeSpec, KeyHash> hashes) {
             return status;
         }
         var majority = groups.values().stream()
-                .filter(it -> countVoters(it, status) >= status.voters().quorum())
+                .filter(it ->
+                        countVoters(it, status) >= Voters.quorum(status.voters().started()))
                 .findFirst();
         var changed = new ArrayList<NodeReport>();
         for (var report : reports) {

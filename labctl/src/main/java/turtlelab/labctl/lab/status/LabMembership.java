@@ -51,7 +51,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
     }
 
     /** The node's cluster ID, which its peer port tells even without a leader. */
-    static Optional<String> fetchClusterId(LiveLab lab, NodeSpec node) {
+    public static Optional<String> fetchClusterId(LiveLab lab, NodeSpec node) {
         try {
             return Optional.of(port(lab, node).clusterId());
         } catch (IOException _) {

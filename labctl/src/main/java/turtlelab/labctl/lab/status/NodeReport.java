@@ -86,7 +86,7 @@ public record NodeReport(
     /** Whether neither starting nor waiting fixes it. */
     public boolean needsIntervention() {
         return switch (symptom) {
-            case EXITED, DISPLACED, MACHINE_LOST, DIVERGED, DISPUTED, COPY, OTHER_CLUSTER, REMOVED -> true;
+            case EXITED, DISPLACED, MACHINE_LOST, DIVERGED, DISPUTED, SHORT_LOG, COPY, OTHER_CLUSTER, REMOVED -> true;
             default -> false;
         };
     }

@@ -20,6 +20,7 @@ public enum Symptom {
     CORRUPT_ALARM(NodeHealth.UNHEALTHY, "the CORRUPT alarm is raised"),
     DIVERGED(NodeHealth.CORRUPT, "its data differs from the others'"),
     DISPUTED(NodeHealth.UNHEALTHY, "the members' data differs, and no majority agrees"),
+    SHORT_LOG(NodeHealth.UNHEALTHY, "its database is ahead of the Raft log, so it skips new writes"),
     COPY(NodeHealth.UNHEALTHY, "it runs on the data of another node"),
     OTHER_CLUSTER(NodeHealth.UNHEALTHY, "it belongs to another cluster"),
     REMOVED(NodeHealth.REMOVED, "it is not a member of the cluster");

@@ -56,7 +56,11 @@ final class DiagnosisTable {
                         "a full heap",
                         "3:out-of-memory",
                         "repair-host; up",
-                        it -> it.node(3).exit("java.lang.OutOfMemoryError")),
+                        it -> it.node(3).exit("java.lang.OutOfMemoryError")));
+    }
+
+    private static List<Row> errors() {
+        return List.of(
                 new Row(
                         "full disks",
                         "1:disk-full 2:disk-full 3:disk-full",
@@ -336,9 +340,33 @@ final class DiagnosisTable {
                         it -> it.nodes.forEach(node -> node.exit("walpb: crc mismatch"))));
     }
 
+    private static List<Row> restores() {
+        return List.of(
+                new Row("a new cluster beside the stopped majority", "2:stopped 3:stopped", "up", it -> {
+                    it.node(2).show(Symptom.REMOVED);
+                    it.node(3).show(Symptom.REMOVED);
+                    it.isNewMinority = true;
+                }),
+                new Row(
+                        "a minority beside an unstarted member",
+                        "3:data-diverged member-unstarted",
+                        "ctl member remove ff",
+                        it -> {
+                            it.node(3).show(Symptom.DIVERGED).revision = 21;
+                            it.addMember("");
+                        }),
+                new Row(
+                        "databases ahead of the log",
+                        "1:data-damaged 2:data-damaged 3:data-damaged",
+                        "restart --from turtle1 (last-writes)",
+                        it -> it.nodes.forEach(node -> node.show(Symptom.SHORT_LOG))));
+    }
+
     static Stream<Row> rows() {
         return Stream.of(
+                        restores(),
                         processes(),
+                        errors(),
                         interference(),
                         connections(),
                         settings(),

@@ -28,6 +28,7 @@ final class EvidenceBuilder {
     final List<Evidence.Certificate> certificates = new ArrayList<>();
     LabConditions conditions = LabConditions.NONE;
     boolean isRelayDown;
+    boolean isNewMinority;
     boolean hasReplacementDiverged;
     boolean hashesAgree = true;
     Optional<Evidence.NextNode> next = Optional.empty();
@@ -187,6 +188,7 @@ final class EvidenceBuilder {
                 isRelayDown,
                 hashesAgree,
                 hasReplacementDiverged,
+                isNewMinority,
                 next);
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.client.KeyHash;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.HashComparison;
 import turtlelab.labctl.lab.status.Symptom;
 
@@ -70,8 +71,13 @@ class LabDiagnosisTest {
 
     @Test
     void noCombinationOfSymptomsCostsIntactData() {
-        var symptoms = List.copyOf(EnumSet.complementOf(
-                EnumSet.of(Symptom.DIVERGED, Symptom.DISPUTED, Symptom.COPY, Symptom.OTHER_CLUSTER, Symptom.REMOVED)));
+        var symptoms = List.copyOf(EnumSet.complementOf(EnumSet.of(
+                Symptom.DIVERGED,
+                Symptom.DISPUTED,
+                Symptom.SHORT_LOG,
+                Symptom.COPY,
+                Symptom.OTHER_CLUSTER,
+                Symptom.REMOVED)));
         for (int seed = 0; seed < 2000; seed++) {
             var random = new SplittableRandom(seed);
             var lab = new EvidenceBuilder(random.nextInt(1, 6));
@@ -142,5 +148,16 @@ class LabDiagnosisTest {
                 """.formatted(FsyncHistogram.METRIC, quick, all);
 
         assertThat(FsyncHistogram.findExceededBound(metrics)).hasMillis(millis);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, OK", "false, NOTE"})
+    void hashesThatCouldNotBeComparedAreNotCalledEqual(boolean agree, Diagnostic.Level level) {
+        var lab = new EvidenceBuilder(3);
+        lab.hashesAgree = agree;
+
+        assertThat(LabDiagnosis.of(lab.build()).checks())
+                .extracting(Diagnostic::level)
+                .containsExactly(level);
     }
 }

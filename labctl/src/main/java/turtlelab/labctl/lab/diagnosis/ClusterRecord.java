@@ -1,0 +1,54 @@
+package turtlelab.labctl.lab.diagnosis;
+
+import java.util.Optional;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeHealth;
+
+/** What a lab remembers of its cluster, because no snapshot can show it later. */
+public record ClusterRecord(LiveLab lab) {
+    private static final String CLUSTER_ID = "cluster-id";
+    private static final String DIVERGED = "diverged-replacement";
+
+    /** Remembers the cluster's ID if all nodes are its members. A stopped node cannot tell which cluster it belongs to. */
+    public void recordIfWhole(LabStatus status) {
+        if (status.split().isEmpty()
+                && status.reports().stream()
+                        .allMatch(it -> status.member(it.node()).isPresent())) {
+            fetchId(status).ifPresent(it -> lab.folder().save(CLUSTER_ID, it));
+        }
+    }
+
+    /** Whether the leader's cluster is another than the last one that had all nodes, and lacks at least half of them. */
+    boolean isNewMinority(LabStatus status) {
+        long members = status.reports().stream()
+                .filter(it -> status.member(it.node()).isPresent())
+                .count();
+        var known = lab.folder().saved(CLUSTER_ID);
+        return 2 * members <= status.reports().size()
+                && known.isPresent()
+                && fetchId(status).filter(it -> !it.equals(known.get())).isPresent();
+    }
+
+    private Optional<String> fetchId(LabStatus status) {
+        return status.leader().flatMap(it -> LabMembership.fetchClusterId(lab, it.node()));
+    }
+
+    /**
+     * Remembers a member whose keys differed right after it had replayed the cluster's log. That log then lacks writes
+     * which the other members' databases have, so another replacement would end the same way.
+     */
+    public void recordDiverged(RemoteMember member) {
+        lab.folder().save(DIVERGED, member.hex());
+    }
+
+    /** Whether such a member is still there, and still differs. */
+    boolean hasDiverged(LabStatus status) {
+        var id = lab.folder().saved(DIVERGED).orElse("");
+        return status.members().stream()
+                .anyMatch(it ->
+                        it.health() == NodeHealth.CORRUPT && it.member().hex().equals(id));
+    }
+}
