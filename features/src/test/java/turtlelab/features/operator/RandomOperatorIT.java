@@ -88,18 +88,18 @@ class RandomOperatorIT {
         });
     }
 
-    /** In seed 20 the Raft log lacks writes that the databases have. In 48 a copy answers for its original. */
+    /** These seeds have a log that lacks writes, copied data, a closed client port, and a wrong URL under TLS. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {20, 48})
+    @ValueSource(longs = {20, 48, 235, 245, 258, 259, 260})
     @NeedsEtcd
     void seedsThatOnceFailedOnEtcdPass(long seed) throws Exception {
         engine = "etcd";
         verdictsAreTrueAndTheAdviceRepairs(seed);
     }
 
-    /** In both seeds one restored node was preferred to the two others. */
+    /** These seeds have one restored node beside the majority, and a wiped node behind a closed port. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {153, 160})
+    @ValueSource(longs = {153, 160, 230})
     @Tag(LongTags.EXTENDED)
     void seedsThatOnceFailedPass(long seed) throws Exception {
         verdictsAreTrueAndTheAdviceRepairs(seed);

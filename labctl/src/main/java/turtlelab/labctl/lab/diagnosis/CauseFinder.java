@@ -8,7 +8,6 @@ import java.util.Optional;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertStatus;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 
@@ -24,9 +23,18 @@ final class CauseFinder {
     static List<Finding> find(Evidence evidence) {
         var status = evidence.status();
         var findings = new ArrayList<>(examineNodes(evidence));
-        evidence.certificates().forEach(it -> examineCertificate(it).ifPresent(findings::add));
+        // A certificate is checked against the node's address, which may itself be the mistake.
+        var misplaced = findings.stream()
+                .filter(it -> it.cause() == Cause.SETTING && it.subjects().contains("listen-client-urls"))
+                .flatMap(it -> it.node().stream())
+                .toList();
+        for (var certificate : evidence.certificates()) {
+            if (misplaced.stream().noneMatch(it -> certificate.subject().matches(it.name()))) {
+                examineCertificate(certificate).ifPresent(findings::add);
+            }
+        }
         status.split().ifPresent(it -> findings.add(Finding.of(Cause.FOREIGN_DATA, it.cause())));
-        status.members().forEach(it -> examineMember(it, status).ifPresent(findings::add));
+        status.members().forEach(it -> examineMember(it, evidence).ifPresent(findings::add));
         if (evidence.hasReplacementDiverged()) {
             findings.add(Finding.of(
                     Cause.DATA_DIVERGED,
@@ -72,6 +80,9 @@ final class CauseFinder {
             var finding = own.get(node.node());
             if (finding != null) {
                 findings.add(finding);
+                if (finding.cause().provesDataUnusable()) {
+                    new NodeRules(evidence, node).findClosedPort().ifPresent(findings::add);
+                }
             } else if (!status.report(node.node()).isHealthy()) {
                 findings.add(new NodeRules(evidence, node).explainCutOff(evidence.hasQuorumWithout(absent)));
             }
@@ -93,7 +104,8 @@ final class CauseFinder {
         return Optional.of(isValid || isIntended ? finding.asNote() : finding);
     }
 
-    private static Optional<Finding> examineMember(MemberReport member, LabStatus status) {
+    private static Optional<Finding> examineMember(MemberReport member, Evidence evidence) {
+        var status = evidence.status();
         if (member.node().isEmpty()) {
             var cause = member.member().started() ? Cause.MEMBER_DOWN : Cause.MEMBER_UNSTARTED;
             return member.problem()
@@ -108,11 +120,15 @@ final class CauseFinder {
                     .asNote());
         }
         if (member.isMisnamed(status.reports().stream().map(NodeReport::node).toList())) {
-            return Optional.of(Finding.of(
-                            Cause.MEMBER_NAME,
-                            node,
-                            "the member list calls it " + member.member().name())
-                    .asNote());
+            var text = "the member list calls it " + member.member().name();
+            var urls = member.member().clientUrls();
+            return Optional.of(
+                    urls.contains(evidence.of(node).network().urls().client())
+                            ? Finding.of(Cause.MEMBER_NAME, node, text).asNote()
+                            : Finding.of(
+                                    Cause.MEMBER_NAME,
+                                    node,
+                                    text + ", and sends its clients to " + String.join(",", urls)));
         }
         return Optional.empty();
     }

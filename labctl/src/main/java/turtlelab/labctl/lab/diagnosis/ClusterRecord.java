@@ -12,7 +12,9 @@ public record ClusterRecord(LiveLab lab) {
     private static final String CLUSTER_ID = "cluster-id";
     private static final String DIVERGED = "diverged-replacement";
 
-    /** Remembers the cluster's ID if all nodes are its members. A stopped node cannot tell which cluster it belongs to. */
+    /**
+     * Remembers the cluster's ID if all nodes are its members. A stopped node cannot tell which cluster it belongs to.
+     */
     public void recordIfWhole(LabStatus status) {
         if (status.split().isEmpty()
                 && status.reports().stream()
@@ -21,7 +23,9 @@ public record ClusterRecord(LiveLab lab) {
         }
     }
 
-    /** Whether the leader's cluster is another than the last one that had all nodes, and lacks at least half of them. */
+    /**
+     * Whether the leader's cluster is another than the last one that had all nodes, and lacks at least half of them.
+     */
     boolean isNewMinority(LabStatus status) {
         long members = status.reports().stream()
                 .filter(it -> status.member(it.node()).isPresent())

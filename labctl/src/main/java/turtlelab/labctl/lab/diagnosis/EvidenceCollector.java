@@ -33,7 +33,9 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
         var status = hashes.applyTo(new ConsistentIndexProbe(lab).check(snapshot));
         var nodes = InParallel.map(
                 status.reports(),
-                it -> it.hasLostMachine() || it.symptom() == Symptom.UNPROVISIONED ? ofAbsent(it.node()) : collect(it));
+                it -> it.hasLostMachine() || it.symptom() == Symptom.UNPROVISIONED
+                        ? ofAbsent(it.node())
+                        : collect(it, status));
         boolean mayRestore = !status.voters().hasQuorum()
                 && !conditions.interferes()
                 && nodes.stream().noneMatch(it -> awaitsStart(it, status));
@@ -59,21 +61,20 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 Duration.ZERO);
     }
 
-    private NodeEvidence collect(NodeReport report) {
+    private NodeEvidence collect(NodeReport report, LabStatus status) {
         var node = report.node();
         var edits = lab.settings(node).readEffectiveEdits();
         boolean runs = report.process().isPresent();
         var placement = runs ? lab.placement(node) : lab.settings(node).readPlacement();
         var data = new NodeData(lab, node, placement.data(), placement.wal());
         var failure = runs ? Optional.<ExitError>empty() : findFailure(data, edits);
+        boolean hasWal = data.hasWal();
         // The check binds the ports, and so is left out where it could only disturb a start.
         boolean checksAddresses = !runs && (report.isDisplaced() || failure.isPresent() || !edits.isEmpty());
         var network = new NodeEvidence.Network(
                 lab.endpoint(node),
                 lab.urls(node),
-                runs && !conditions.interferes() && lab.process(node).isPresent()
-                        ? new PortProbe(lab, node).findClosed()
-                        : List.of(),
+                conditions.interferes() ? List.of() : findClosedPorts(report, status, failure.isPresent() || !hasWal),
                 checksAddresses ? findTakenAddress(node) : Optional.empty());
         var metrics = report.status()
                 .flatMap(_ -> lab.client(node).metrics(FsyncHistogram.METRIC).toOptional());
@@ -83,8 +84,21 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 failure,
                 network,
                 new NodeEvidence.Data(
-                        data.wal().toString(), data.hasWal(), new DatabaseState.Unchecked(), findLeftBehind(data)),
+                        data.wal().toString(), hasWal, new DatabaseState.Unchecked(), findLeftBehind(data)),
                 FsyncHistogram.findExceededBound(metrics.orElse("")));
+    }
+
+    /** The ports of a stopped node are bound for this, so only if it may need a replacement and is not just joining. */
+    private List<String> findClosedPorts(NodeReport report, LabStatus status, boolean isBroken) {
+        var ports = new PortProbe(lab, report.node());
+        if (report.process().isPresent()) {
+            return lab.process(report.node()).isPresent() ? ports.findClosed() : List.of();
+        }
+        boolean isJoining = status.member(report.node())
+                        .filter(it -> !it.member().started())
+                        .isPresent()
+                && !report.hasFailed();
+        return (isBroken || report.symptom() == Symptom.REMOVED) && !isJoining ? ports.findBlocked() : List.of();
     }
 
     /** An error in the log says nothing about files that the user has changed since. */

@@ -27,7 +27,7 @@ record NodeEvidence(
      * A node's addresses.
      *
      * @param endpoint the client URL as this host reaches it
-     * @param closed the addresses of a running node that accept no connection
+     * @param closed the addresses that accept no connection
      * @param taken an address that a stopped node cannot bind
      */
     record Network(String endpoint, NodeUrls urls, List<String> closed, Optional<Diagnostic> taken) {}

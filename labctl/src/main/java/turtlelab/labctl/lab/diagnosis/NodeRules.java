@@ -179,13 +179,14 @@ final class NodeRules {
         if (wrongUrl.isPresent()) {
             return Optional.of(explainWrongPeerUrl(member.orElseThrow(), wrongUrl.get()));
         }
-        var closed = node.network().closed();
-        if (!closed.isEmpty() && !evidence.isRelayDown()) {
-            var symptom = "it runs, but no connection to %s is accepted".formatted(String.join(" or ", closed));
-            return Optional.of(settings.blame(settings.suspects(), symptom)
-                    .filter(_ -> report.status().isEmpty()
-                            || !settings.suspectAddresses().isEmpty())
-                    .orElse(problem(Cause.PORT_CLOSED, symptom).about(closed)));
+        var wrongClientUrl = settings.findWrongClientUrl();
+        if (wrongClientUrl.isPresent()) {
+            return wrongClientUrl;
+        }
+        var closed = findClosedPort();
+        if (closed.isPresent()) {
+            return settings.blame(settings.suspectAddresses(), closed.get().evidence())
+                    .or(() -> closed);
         }
         if (report.isCutOff()) {
             return hasBadCertificate() ? Optional.of(problem(Cause.CERTIFICATE)) : Optional.empty();
@@ -193,9 +194,20 @@ final class NodeRules {
         if (report.isFull()) {
             return Optional.of(settings.blame(lowerQuota(), report.reason()).orElse(problem(Cause.QUOTA)));
         }
-        return report.symptom() == Symptom.CORRUPT_ALARM
-                ? Optional.of(problem(Cause.CORRUPT_ALARM))
-                : settings.findWrongClientUrl();
+        return report.symptom() == Symptom.CORRUPT_ALARM ? Optional.of(problem(Cause.CORRUPT_ALARM)) : Optional.empty();
+    }
+
+    /** A closed port also keeps out the member that is to replace the node's present one. */
+    Optional<Finding> findClosedPort() {
+        var closed = node.network().closed();
+        if (closed.isEmpty() || evidence.isRelayDown()) {
+            return Optional.empty();
+        }
+        var text = report.process().isPresent()
+                ? "it runs, but no connection to %s is accepted"
+                : "no connection to %s is accepted, even by a listener of labctl";
+        return Optional.of(problem(Cause.PORT_CLOSED, text.formatted(String.join(" or ", closed)))
+                .about(closed));
     }
 
     /** The edit of the quota, unless it has raised it. */

@@ -12,6 +12,7 @@ import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Action;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Loss;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
 
 /**
  * A pure function from causes to the next steps of a repair. It plans one stage, since each changes what is known.
@@ -90,9 +91,13 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         if (steps.isEmpty() && nodesWith(Cause.STOPPED).stream().anyMatch(evidence::hasRunningCopy)) {
             return replaceCopies();
         }
-        var reconfigured = nodesWith(Cause.SETTING).stream().filter(this::runs).toList();
-        if (!reconfigured.isEmpty()) {
-            steps.add(RepairStep.run(Action.RESTART, "restart").on(reconfigured));
+        // etcd's gateway dials the node's own client port, and waits up to two minutes before it tries again.
+        var unreachable = nodesWith(Cause.PORT_CLOSED).stream()
+                .filter(it -> evidence.status().report(it).symptom() == Symptom.NO_RESPONSE);
+        var restarted = Stream.concat(nodesWith(Cause.SETTING).stream().filter(this::runs), unreachable)
+                .toList();
+        if (!restarted.isEmpty()) {
+            steps.add(RepairStep.run(Action.RESTART, "restart").on(restarted));
         }
         var stopped = nodesWith(
                         Cause.STOPPED,
@@ -123,7 +128,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 replace(unusable));
     }
 
-    private static Optional<RepairStep> removeCause(Finding finding) {
+    private Optional<RepairStep> removeCause(Finding finding) {
         var name = finding.node().map(NodeSpec::name).orElse("");
         if (finding.cause() == Cause.SETTING) {
             return Optional.of(reset(name, finding.subjects()));
@@ -131,7 +136,8 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         var instruction = switch (finding.cause()) {
             case PORT_CLOSED ->
                 finding.subjects().stream().map(it -> "open the port " + it).collect(Collectors.joining(" and "))
-                        + " (`nft list ruleset` shows the firewall's rules), unless " + name + " is still starting";
+                        + " (`nft list ruleset` shows the firewall's rules)"
+                        + (runs(finding.node().orElseThrow()) ? ", unless " + name + " is still starting" : "");
             case DISK_FULL -> "free space on the disk of " + name;
             case DISK_ERROR -> "make the file in the error of " + name + " usable again";
             case OUT_OF_MEMORY -> "give " + name + " more memory (for turtled, raise heap in lab.yaml)";
@@ -251,7 +257,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
     }
 
     private List<RepairStep> investigate() {
-        if (findings.stream().noneMatch(Finding::isProblem)) {
+        if (findings.stream().noneMatch(it -> it.isProblem() && it.cause() != Cause.MEMBER_NAME)) {
             return List.of();
         }
         var unknown = nodesWith(Cause.UNKNOWN);

@@ -1,11 +1,7 @@
 package turtlelab.labctl.lab.status;
 
-import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.InParallel;
-import turtlelab.common.base.Json;
-import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -25,9 +21,7 @@ public record ConsistentIndexProbe(LiveLab lab) {
 
     /** Marks the nodes that look healthy, but skip writes. */
     public LabStatus check(LabStatus status) throws InterruptedException {
-        if (lab.spec().engine() != Engine.ETCD) {
-            return status;
-        }
+
         var found = InParallel.map(
                 status.reports().stream().filter(NodeReport::isHealthy).toList(), this::checkNode);
         return status.with(found.stream().flatMap(Optional::stream).toList());
@@ -35,12 +29,8 @@ public record ConsistentIndexProbe(LiveLab lab) {
 
     private Optional<NodeReport> checkNode(NodeReport report) {
         var node = report.node();
-        long index = lab.lastLogLines(node, ExitErrors.LINES).reversed().stream()
-                .filter(it -> it.contains("restore consistentIndex"))
-                .findFirst()
-                .map(it -> Json.read(it).path("index").asLong())
-                .orElse(0L);
-        if (index <= report.status().orElseThrow().commitIndex() || !logsItsStart(node)) {
+        long index = new EtcdLogReader(lab, node).findConsistentIndex().orElse(0L);
+        if (index <= report.status().orElseThrow().commitIndex()) {
             return Optional.empty();
         }
         // The commit index can lag after a start, but not after a linearizable read.
@@ -53,13 +43,5 @@ public record ConsistentIndexProbe(LiveLab lab) {
                         Symptom.SHORT_LOG,
                         "%s: it has applied entry %d, but the log ends at %d"
                                 .formatted(Symptom.SHORT_LOG.text(), index, it.commitIndex())));
-    }
-
-    /** Whether the line is from this run, and not from one on earlier data. */
-    private boolean logsItsStart(NodeSpec node) {
-        var conf = lab.conf(node);
-        return lab.process(node).isPresent()
-                && conf.get("ETCD_LOG_OUTPUTS").isEmpty()
-                && List.of("info", "debug").contains(conf.get("ETCD_LOG_LEVEL").orElse("info"));
     }
 }

@@ -43,9 +43,10 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
 
     /** Whether, besides being healthy, every node is a voter with a correct entry in the member list. */
     public boolean isFlawless() {
+        var nodes = reports.stream().map(NodeReport::node).toList();
         return isHealthy()
                 && allHealthy()
-                && members.stream().allMatch(it -> it.isVoter() && it.problem().isEmpty());
+                && members.stream().allMatch(it -> it.isVoter() && it.problem().isEmpty() && !it.isMisnamed(nodes));
     }
 
     /** Whether the nodes form one cluster, all of whose members are healthy. */

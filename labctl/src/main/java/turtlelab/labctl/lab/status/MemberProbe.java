@@ -37,6 +37,12 @@ record MemberProbe(LiveLab lab, LabMembership list) {
                 return report.with(Symptom.OTHER_CLUSTER, mismatch.get());
             }
         }
+        var logged = report.symptom() == Symptom.NO_RESPONSE ? findLoggedOriginal(node) : Optional.<NodeSpec>empty();
+        if (logged.isPresent()) {
+            return report.with(
+                    Symptom.COPY,
+                    "its log shows that it runs on the data of " + logged.get().name());
+        }
         // Without a leader the list may be outdated. With several, a node that it lacks may belong to another cluster.
         boolean isAuthoritative = nodes.report(list.source()).knowsALeader()
                 && nodes.reports().stream()
@@ -54,6 +60,15 @@ record MemberProbe(LiveLab lab, LabMembership list) {
                         .orElse(report.with(Symptom.REMOVED));
             default -> report;
         };
+    }
+
+    /** An etcd has logged its ID by the time that its peer port responds. */
+    private Optional<NodeSpec> findLoggedOriginal(NodeSpec node) {
+        return new EtcdLogReader(lab, node)
+                .findMemberId()
+                .flatMap(this::nodeWithId)
+                .filter(it -> !it.equals(node)
+                        && LabMembership.fetchClusterId(lab, node).isPresent());
     }
 
     private Optional<NodeSpec> nodeWithId(long id) {

@@ -340,8 +340,19 @@ final class DiagnosisTable {
                         it -> it.nodes.forEach(node -> node.exit("walpb: crc mismatch"))));
     }
 
-    private static List<Row> restores() {
+    private static List<Row> combinations() {
         return List.of(
+                new Row(
+                        "a wiped node behind a firewall",
+                        "3:data-missing 3:port-closed",
+                        "repair-host",
+                        it -> it.node(3).wipe().closed = List.of("host:2380")),
+                new Row(
+                        "a closed client port and a harmless edit",
+                        "3:port-closed",
+                        "repair-host; restart turtle3",
+                        it -> it.node(3).show(Symptom.NO_RESPONSE).edit("ETCD_LOG_LEVEL", "debug").closed =
+                                List.of("host:2379")),
                 new Row("a new cluster beside the stopped majority", "2:stopped 3:stopped", "up", it -> {
                     it.node(2).show(Symptom.REMOVED);
                     it.node(3).show(Symptom.REMOVED);
@@ -364,7 +375,7 @@ final class DiagnosisTable {
 
     static Stream<Row> rows() {
         return Stream.of(
-                        restores(),
+                        combinations(),
                         processes(),
                         errors(),
                         interference(),
