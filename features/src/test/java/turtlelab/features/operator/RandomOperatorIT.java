@@ -97,9 +97,9 @@ class RandomOperatorIT {
         verdictsAreTrueAndTheAdviceRepairs(seed);
     }
 
-    /** These seeds have one restored node beside the majority, and a wiped node behind a closed port. */
+    /** These seeds have one restored node, a wiped node behind a closed port, and a missing identity file. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {153, 160, 230})
+    @ValueSource(longs = {153, 160, 230, 352})
     @Tag(LongTags.EXTENDED)
     void seedsThatOnceFailedPass(long seed) throws Exception {
         verdictsAreTrueAndTheAdviceRepairs(seed);

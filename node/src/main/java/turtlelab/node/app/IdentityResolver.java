@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.base.ExitMarker;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.node.discovery.Bootstrap;
 import turtlelab.node.discovery.BootstrapDecision;
@@ -32,7 +33,7 @@ final class IdentityResolver {
         var bootstrap = new Bootstrap(remote, new UrlComparison(IdentityResolver::address));
         var stored = data.identity();
         if (stored.isEmpty() && !config.behaviour().forceNewCluster() && hasLog(config)) {
-            throw new NodeStartException(("%s holds a log, but not the identity of its member: it is a backup."
+            throw new NodeStartException(("%s " + ExitMarker.MISSING_IDENTITY + ": it is a backup."
                             + " Start it once with --force-new-cluster, as a cluster of its own,"
                             + " or name an empty --data-dir")
                     .formatted(data.path()));

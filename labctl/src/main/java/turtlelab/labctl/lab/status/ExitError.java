@@ -15,7 +15,7 @@ public record ExitError(Kind kind, String message) {
         REMOVED("permanently removed from the cluster"),
         /** The leader remembers entries as acknowledged that the log lacks. */
         SHORT_LOG("tocommit\\(|raft log corrupted"),
-        DAMAGED_DATA(ExitMarker.DAMAGED_DATA
+        DAMAGED_DATA(ExitMarker.DAMAGED_DATA + "|" + ExitMarker.MISSING_IDENTITY
                 + "|(^|: |\\()(wal|walpb|snap|proto): |read wal error|failed to (read|repair) WAL"
                 + "|cannot use none as id"
                 + "|is out of range \\[|missing log entry|found data inconsistency"
