@@ -27,7 +27,7 @@ class RestoreActionIT {
             for word; do
                 case $word in --data-dir=*) data=${word#*=} ;; esac
             done
-            if [ "$2" = restore ]; then mkdir -p "$data/member" && echo "$*" >"$data/words"; fi
+            if [ "$2" = restore ]; then mkdir -p "$data/member" && echo "$*" >"$data/member/words"; fi
             """;
 
     @TempDir
@@ -49,7 +49,7 @@ class RestoreActionIT {
     void eachNodeIsRestoredWithItsOwnNameAndTheFullMembership() throws Exception {
         restore("never");
 
-        assertThat(folder.resolve(".lab/turtle2/data/words"))
+        assertThat(folder.resolve(".lab/turtle2/data/member/words"))
                 .content()
                 .contains("--name=turtle2", "--initial-cluster=turtle1=", ",turtle3=http")
                 .contains("--skip-hash-check=true");
@@ -60,7 +60,7 @@ class RestoreActionIT {
     void aChecksumIsVerifiedIfPresent() throws Exception {
         restore("x".repeat(512 + 32));
 
-        assertThat(folder.resolve(".lab/turtle1/data/words")).content().contains("check=false");
+        assertThat(folder.resolve(".lab/turtle1/data/member/words")).content().contains("check=false");
     }
 
     @Test
@@ -74,7 +74,7 @@ class RestoreActionIT {
     void anExistingLabIsLeftAlone() {
         lab.folder().record(lab.spec());
 
-        assertThatThrownBy(() -> restore("never")).hasMessageContaining("labctl down");
+        assertThatThrownBy(() -> restore("never")).hasMessageContaining("labctl restart --from");
     }
 
     @Test
