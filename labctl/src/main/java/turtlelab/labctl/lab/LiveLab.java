@@ -52,6 +52,7 @@ public final class LiveLab {
 
     private final Map<NodeSpec, LogOffset> launches = new ConcurrentHashMap<>();
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
+    private final PlacementCache placements = new PlacementCache();
     private volatile LabSpec spec;
 
     /** A lab with its state in this folder. */
@@ -261,7 +262,7 @@ public final class LiveLab {
 
     /** The node's addresses and directories, which follow its settings file. */
     public NodePlacement placement(NodeSpec node) {
-        return settings(node).placement();
+        return settings(node).placement(placements);
     }
 
     /** Reads the node's settings file. */

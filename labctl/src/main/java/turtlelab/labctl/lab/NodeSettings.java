@@ -34,10 +34,14 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
                     .run(ShellCommand.of("cat", file().toString()))
                     .out());
         }
+        return parse(readLocalText());
+    }
+
+    private String readLocalText() {
         try {
-            return parse(new String(Files.readAllBytes(file().onHost()), StandardCharsets.UTF_8));
+            return new String(Files.readAllBytes(file().onHost()), StandardCharsets.UTF_8);
         } catch (IOException _) {
-            return Optional.empty();
+            return "";
         }
     }
 
@@ -99,7 +103,17 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
     }
 
     /** Where the node is, or would be after a start. */
-    NodePlacement placement() {
+    NodePlacement placement(PlacementCache cache) {
+        var text = lab.hasLocalFiles(node) ? readLocalText() : "";
+        boolean isAsLaunched = !text.isEmpty()
+                && lab.folder()
+                        .saved(LAUNCHED + node.name())
+                        .filter(it -> Json.read(it).asText().equals(text))
+                        .isPresent();
+        return isAsLaunched ? cache.get(node.name(), text, () -> place(parse(text))) : placement();
+    }
+
+    private NodePlacement placement() {
         return place(effective());
     }
 
