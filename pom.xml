@@ -16,10 +16,11 @@
     <module>common</module>
     <module>node</module>
     <module>labctl/checker</module>
-    <module>labctl/classroom</module>
     <module>labctl/drivers</module>
     <module>labctl/etcdctl</module>
     <module>labctl/junit</module>
+    <module>labctl/core</module>
+    <module>labctl/classroom</module>
     <module>labctl</module>
     <module>features</module>
   </modules>
@@ -201,6 +202,17 @@
         <groupId>org.turtlelab</groupId>
         <artifactId>labctl</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.turtlelab</groupId>
+        <artifactId>core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.turtlelab</groupId>
+        <artifactId>core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.javalin</groupId>

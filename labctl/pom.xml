@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
+      <artifactId>core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
       <artifactId>classroom</artifactId>
     </dependency>
     <dependency>
@@ -114,6 +118,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -148,15 +158,6 @@
       <resource>
         <directory>incidents</directory>
         <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
-      </resource>
-      <resource>
-        <directory>launcher</directory>
-        <includes>
-          <include>download</include>
-          <include>download-tool</include>
-          <include>lock</include>
-        </includes>
-        <targetPath>turtlelab/labctl/tools</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -37,7 +37,8 @@ class CoreRulesTest {
     };
     private static final String CLI = "turtlelab.labctl.cli..";
 
-    private static final List<Path> FOLDERS = Stream.of("features", "labctl", "labctl/checker", "labctl/classroom")
+    private static final List<Path> FOLDERS = Stream.of(
+                    "features", "labctl", "labctl/core", "labctl/checker", "labctl/classroom")
             .map(it -> Path.of("..", it, "target/classes/turtlelab"))
             .toList();
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(FOLDERS);

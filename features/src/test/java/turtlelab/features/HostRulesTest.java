@@ -18,6 +18,7 @@ class HostRulesTest {
             "labctl",
             "labctl/checker",
             "labctl/classroom",
+            "labctl/core",
             "labctl/drivers",
             "labctl/etcdctl",
             "labctl/junit");

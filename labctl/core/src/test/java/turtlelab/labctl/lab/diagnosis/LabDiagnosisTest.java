@@ -53,7 +53,7 @@ class LabDiagnosisTest {
 
     @Test
     void everyCauseHasARowHereAndOnTheTroubleshootingPage() throws IOException {
-        var page = Files.readString(Path.of("../docs/guide/troubleshooting.md"));
+        var page = Files.readString(Path.of("../../docs/guide/troubleshooting.md"));
 
         assertThat(rows().flatMap(it -> it.diagnose().findings().stream()).map(Finding::cause))
                 .contains(Cause.values());
