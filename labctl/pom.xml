@@ -50,10 +50,6 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
@@ -146,20 +142,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- For installed packages; a checkout reads the folder itself. -->
-      <resource>
-        <directory>lessons</directory>
-        <targetPath>turtlelab/labctl/teach/lesson/lessons</targetPath>
-      </resource>
-      <resource>
-        <directory>incidents</directory>
-        <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -19,6 +19,22 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>drivers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>etcdctl</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -57,6 +73,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
@@ -84,6 +106,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- For installed packages; a checkout reads the folder itself. -->
+      <resource>
+        <directory>../lessons</directory>
+        <targetPath>turtlelab/labctl/teach/lesson/lessons</targetPath>
+      </resource>
+      <resource>
+        <directory>../incidents</directory>
+        <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -48,7 +48,7 @@ class CheckTriggerTest {
 
     @Test
     void stepsThatMeasureTimeOrMetricsArePolledAndThoseOfTheFirstLessonAreNot() {
-        var catalog = LessonCatalog.at(Path.of("lessons"));
+        var catalog = LessonCatalog.at(Path.of("../lessons"));
         var steps = catalog.sources().stream()
                 .flatMap(it -> it.parse().steps().stream())
                 .toList();

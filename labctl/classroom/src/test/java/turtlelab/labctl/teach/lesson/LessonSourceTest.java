@@ -18,7 +18,7 @@ class LessonSourceTest {
         var folder = new LabFolder(directory.resolve(".lab"));
         new ProgressStore(folder)
                 .begin(
-                        LessonCatalog.at(Path.of("lessons")).find("backup").orElseThrow(),
+                        LessonCatalog.at(Path.of("../lessons")).find("backup").orElseThrow(),
                         Optional.empty(),
                         new LessonTarget(EngineChoice.TURTLED, false),
                         LessonProgress.begin("backup", 15, 3, 0));
