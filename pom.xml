@@ -22,7 +22,9 @@
     <module>labctl/core</module>
     <module>labctl/classroom</module>
     <module>labctl</module>
+    <module>build-summary</module>
     <module>features</module>
+    <module>system-tests</module>
   </modules>
 
   <properties>
@@ -70,6 +72,11 @@
          TestNameCheck refuses a name that exists in none. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- docs/internals/testing.md explains the lab.* properties. -->
+    <lab.engine>turtled</lab.engine>
+    <lab.driver>local</lab.driver>
+    <lab.tls>false</lab.tls>
+    <serenity.report>${maven.multiModuleProjectDirectory}/features/target/site/serenity</serenity.report>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -201,6 +208,11 @@
       <dependency>
         <groupId>org.turtlelab</groupId>
         <artifactId>labctl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.turtlelab</groupId>
+        <artifactId>build-summary</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -419,7 +431,7 @@
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>features/src/test/java/turtlelab/features/summary/TestNameCheck.java</argument>
+                <argument>build-summary/src/main/java/turtlelab/summary/TestNameCheck.java</argument>
                 <argument>projects=${session.projects}</argument>
                 <argument>names=${test.names},${it.names}</argument>
               </arguments>
@@ -595,6 +607,30 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+          <executions>
+            <!-- Bound by the modules that can end a build. Only the last of them prints. -->
+            <execution>
+              <id>summary</id>
+              <phase>none</phase>
+              <goals>
+                <goal>java</goal>
+              </goals>
+              <configuration>
+                <skip>${skipTests}</skip>
+                <classpathScope>test</classpathScope>
+                <mainClass>turtlelab.summary.BuildSummary</mainClass>
+                <arguments>
+                  <argument>projects=${session.projects}</argument>
+                  <argument>module=${project.basedir}</argument>
+                  <argument>start=${maven.build.timestamp}</argument>
+                  <argument>scope=${test.scope}</argument>
+                  <argument>names=${test.names},${it.names}</argument>
+                  <argument>long=${test.long}</argument>
+                  <argument>report=${serenity.report}/index.html</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -12,24 +12,10 @@
   <artifactId>features</artifactId>
   <name>Turtle Lab: the step library, labctl test, and the acceptance tests</name>
 
-  <properties>
-    <!-- docs/internals/testing.md explains the lab.* properties. -->
-    <lab.engine>turtled</lab.engine>
-    <lab.driver>local</lab.driver>
-    <lab.tls>false</lab.tls>
-    <serenity.report>${project.build.directory}/site/serenity</serenity.report>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
       <artifactId>labctl</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.turtlelab</groupId>
-      <artifactId>turtlelab-junit</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <!-- Only so that it is built first: tests know the node as a program. -->
     <dependency>
@@ -47,8 +33,7 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>etcdctl</artifactId>
-      <type>test-jar</type>
+      <artifactId>build-summary</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -187,7 +172,23 @@
           </execution>
         </executions>
       </plugin>
-      <!-- This module is the last, so it sums up the whole build. -->
+      <!-- The fixtures, for system-tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-by-tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Other modules depend on it, so build it even if tests are not compiled. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -195,22 +196,6 @@
           <execution>
             <id>summary</id>
             <phase>verify</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <classpathScope>test</classpathScope>
-              <mainClass>turtlelab.features.summary.BuildSummary</mainClass>
-              <arguments>
-                <argument>projects=${session.projects}</argument>
-                <argument>start=${maven.build.timestamp}</argument>
-                <argument>scope=${test.scope}</argument>
-                <argument>names=${test.names},${it.names}</argument>
-                <argument>long=${test.long}</argument>
-                <argument>report=${serenity.report}/index.html</argument>
-              </arguments>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -48,6 +48,6 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: logs-etcd-${{ matrix.part }}
-          path: features/target/failsafe-reports
+          path: system-tests/target/failsafe-reports
           if-no-files-found: ignore
           retention-days: 14

@@ -85,7 +85,7 @@
 
   <build>
     <plugins>
-      <!-- Runs of both etcdctls, for the tests in features. -->
+      <!-- Runs of both etcdctls, for the tests in system-tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

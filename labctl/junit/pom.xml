@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <!-- It runs labctl as a program, so it adds no library to a user's tests. Its tests are in features. -->
+  <!-- It runs labctl as a program, so it adds no library to a user's tests. Its tests are in system-tests. -->
   <artifactId>turtlelab-junit</artifactId>
   <name>Turtle Lab: the JUnit 5 extension</name>
 

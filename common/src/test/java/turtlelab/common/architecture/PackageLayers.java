@@ -28,6 +28,11 @@ public record PackageLayers(String module, JavaClasses classes, List<List<String
         return new PackageLayers(module, classes, List.of(topDown));
     }
 
+    /** These layers over the classes of several modules that share the root package. */
+    public PackageLayers over(String... folders) {
+        return new PackageLayers(module, new ClassFileImporter().importPaths(folders), topDown);
+    }
+
     /** A rule that only these packages may use the libraries. */
     public ArchRule only(List<String> areas, String... libraries) {
         return noClasses()

@@ -23,7 +23,7 @@ import turtlelab.common.fixture.FixedAddressLock;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.features.hosting.ClassHost;
+import turtlelab.features.fixture.ClassHost;
 
 /**
  * Steps for a hosted class. Its server is in a network namespace; each participant has a browser.

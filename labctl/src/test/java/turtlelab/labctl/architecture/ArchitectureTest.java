@@ -11,19 +11,20 @@ import turtlelab.common.architecture.PackageLayers;
 class ArchitectureTest implements LayeringRules {
 
     private static final PackageLayers LAYERS = PackageLayers.of(
-            "turtlelab.labctl.",
-            List.of("aot"),
-            List.of("cli"),
-            List.of("teach"),
-            List.of("slowmotion"),
-            List.of("bench", "check", "compare", "doctor", "install", "quorum", "scenario"),
-            List.of("dns", "discovery", "join", "auto"),
-            List.of("provider"),
-            List.of("fault"),
-            List.of("lab"),
-            List.of("client", "cert", "tools", "debug"),
-            List.of("setting"),
-            List.of("render"));
+                    "turtlelab.labctl.",
+                    List.of("aot"),
+                    List.of("cli"),
+                    List.of("teach"),
+                    List.of("slowmotion"),
+                    List.of("bench", "check", "compare", "doctor", "install", "quorum", "scenario"),
+                    List.of("dns", "discovery", "join", "auto"),
+                    List.of("provider"),
+                    List.of("fault"),
+                    List.of("lab"),
+                    List.of("client", "cert", "tools", "debug"),
+                    List.of("setting"),
+                    List.of("render"))
+            .over("target/classes/turtlelab", "core/target/classes", "classroom/target/classes/turtlelab/labctl");
 
     @Override
     public PackageLayers layers() {

@@ -1,4 +1,4 @@
-/** Tests of the architecture and of conventions that the formatter cannot check. */
+/** Tests of the dependencies between the node's packages. */
 @NullMarked
 package turtlelab.node.architecture;
 

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.flags.NodeFlag;
 import turtlelab.common.flags.NodeFlags;
-import turtlelab.node.architecture.Repository;
 
 /** Tests that the manual lists the same flags as the program's help. */
 class SettingsPageTest {
@@ -21,12 +20,12 @@ class SettingsPageTest {
 
     @Test
     void thePageOfSettingsIsMadeFromTheFlags() throws IOException {
-        var repository = Repository.ofThisTest();
-        var page = repository.text(PAGE);
+
+        var page = Files.readString(Path.of("..").resolve(PAGE));
         assertThat(page).contains(MARK);
         var right = page.substring(0, page.indexOf(MARK)) + MARK + tables();
         if (!page.equals(right)) {
-            var made = repository.root().resolve("node/target/settings.md");
+            var made = Path.of("target/settings.md");
             Files.writeString(made, right);
             fail("%s is not what the flags are: cp node/target/settings.md %s", PAGE, PAGE);
         }

@@ -1,7 +1,0 @@
-/**
- * Differential tests: Debian's etcdctl and ours must print the same on real etcd and on turtled.
- */
-@NullMarked
-package turtlelab.features.etcdctl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of a class that one machine hosts. */
-@NullMarked
-package turtlelab.features.hosting;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** The random operator, which tests the verdicts and the advice of labctl against the real etcdctl. */
-package turtlelab.features.operator;

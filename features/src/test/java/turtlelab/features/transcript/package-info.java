@@ -1,5 +1,0 @@
-/** Tests that replay walkthroughs of cluster setup and the manual in an isolated network namespace. */
-@NullMarked
-package turtlelab.features.transcript;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package turtlelab.system.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cucumber.java.en.And;
+import io.cucumber.java.en.Given;
+import io.cucumber.java.en.Then;
+import io.cucumber.java.en.When;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
+import turtlelab.classroom.event.EventJson;
+import turtlelab.common.fixture.UsesFixedAddresses;
+import turtlelab.features.fixture.CommandLineLab;
+import turtlelab.features.fixture.GoldenFiles;
+
+/** Exit codes, JSON, stored files and Gherkin steps as recorded from versions 0.1.0 to 0.3.0. */
+@UsesFixedAddresses // a stored lab has the addresses with which it was recorded
+class CompatibilityIT {
+
+    /** Keys whose values programs match. Of the others only the JSON type is compared. */
+    private static final Set<String> ENUMERATIONS = Set.of("verdict", "kind", "pace", "words");
+
+    /** Keys whose values may be reworded. */
+    private static final Set<String> PROSE = Set.of("reason", "grounds", "goal", "lines", "result");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8"})
+    void storedCertificatesFaultsHistoriesLessonsAndProgressOpen(String commit) throws Exception {
+        try (var lab = openStored(commit)) {
+            GoldenFiles.replay(GoldenFiles.path(commit, "stored.jsonl"), lab, key -> !PROSE.contains(key));
+        }
+    }
+
+    @Test
+    void aStoredRecordingAgendaAndChallengeAreStillUsable() throws Exception {
+        try (var lab = openStored("d72d6ad8")) {
+            var recording = folder.resolve(".lab-lessons/recording.jsonl");
+            assertThat(Files.readString(recording).strip().lines())
+                    .hasSize(162)
+                    .allMatch(it -> EventJson.read(it).isPresent());
+            lab.succeed("view --export replay.html");
+            assertThat(folder.resolve("replay.html")).content().contains("Elect two leaders in one term");
+
+            lab.succeed("room handout agenda.yaml");
+            assertThat(folder.resolve("trainer.html")).content().contains("etcd for the platform team", "our-runbook");
+
+            lab.succeed("lesson next"); // repeats the stored moves with the rule on
+            assertThat(lab.succeed("lesson show --json")).containsPattern("move \\d+ of 16");
+            lab.succeed("lesson stop");
+        }
+    }
+
+    @Test
+    void anUnhealthyLabKeepsItsExitCodesAndJson() throws Exception {
+        try (var lab = new CommandLineLab(folder)) {
+            lab.export("LAB_SEAT", "3");
+            GoldenFiles.replay(
+                    GoldenFiles.path("dc4735ab", "live.jsonl"), lab, Set.of("health", "role", "isHealthy")::contains);
+        }
+    }
+
+    @Test
+    void aStoredLabOnASharedAddressStartsWithItsPortsAndKeys() throws Exception {
+        try (var lab = new CommandLineLab(folder)) {
+            lab.export("LAB_SEAT", "3");
+            GoldenFiles.unpack(GoldenFiles.path("dc4735ab", "shared-loopback.zip"), folder);
+            for (var node : List.of("turtle1", "turtle2", "turtle3")) {
+                var conf = folder.resolve(".lab-3", node, "turtled.conf");
+                Files.writeString(conf, Files.readString(conf).replace("{folder}", folder.toString()));
+            }
+            var exact = Set.of("ETCDCTL_ENDPOINTS", "clientUrl", "id", "clusterId", "health", "voting", "quorum");
+
+            GoldenFiles.replay(GoldenFiles.path("dc4735ab", "shared-loopback.jsonl"), lab, exact::contains);
+
+            assertThat(lab.succeed("ctl get colour")).contains("colour\nred\n");
+        }
+    }
+
+    @Test
+    void theReplayScriptOfAFailureStillRuns() throws Exception {
+        Files.copy(GoldenFiles.path("dc4735ab", "faults.yaml"), folder.resolve("faults.yaml"));
+        Files.writeString(folder.resolve("replay.feature"), """
+            Feature: Replay
+              Scenario: Faults of nodes and of a process
+                Given a healthy cluster of 3 nodes
+                And I start "tail -f /dev/null" as app
+                When the fault script "faults.yaml" is run
+            """);
+
+        assertThat(new CommandLineLab(folder).succeed("test --no-html replay.feature"))
+                .containsSubsequence(
+                        "delay leader 20ms --jitter 5ms",
+                        "isolate app --one-way out",
+                        "pause app",
+                        "stop app",
+                        "kill follower");
+    }
+
+    private CommandLineLab openStored(String commit) throws IOException {
+        var lab = new CommandLineLab(folder);
+        GoldenFiles.unpack(GoldenFiles.path(commit, "stored.zip"), folder);
+        return lab;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8"})
+    void commandsOnARunningLabKeepTheirExitCodesAndJson(String commit) throws Exception {
+        try (var lab = new CommandLineLab(folder)) {
+            GoldenFiles.replay(GoldenFiles.path(commit, "live.jsonl"), lab, ENUMERATIONS::contains);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab"})
+    void everyGherkinStepIsStillDefined(String commit) throws IOException {
+        var steps = new ArrayList<String>();
+        for (var type : ReflectionSupport.findAllClassesInPackage("turtlelab.features", _ -> true, _ -> true)) {
+            for (var method : type.getDeclaredMethods()) {
+                Stream.of(method.getAnnotationsByType(Given.class))
+                        .map(Given::value)
+                        .forEach(steps::add);
+                Stream.of(method.getAnnotationsByType(When.class))
+                        .map(When::value)
+                        .forEach(steps::add);
+                Stream.of(method.getAnnotationsByType(Then.class))
+                        .map(Then::value)
+                        .forEach(steps::add);
+                Stream.of(method.getAnnotationsByType(And.class))
+                        .map(And::value)
+                        .forEach(steps::add);
+            }
+        }
+        assertThat(steps)
+                .containsAll(
+                        Files.readAllLines(Path.of("../features").resolve(GoldenFiles.path(commit, "steps.txt")))
+                                .stream()
+                                // A duration matches all that these matched.
+                                .map(it -> it.replaceFirst("^(for )?\\{int} second(s|\\(s\\)) ", "$1{duration} "))
+                                .toList());
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests of faults on labs of real processes. */
+package turtlelab.system.faults;

@@ -1,0 +1,100 @@
+package turtlelab.system.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.base.Json;
+
+/**
+ * The state of a lab according to the process table and the real etcdctl. It uses none of labctl's code.
+ *
+ * @param pids the process of each running node, by the node's number
+ * @param answers what each node that has a leader says
+ */
+record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
+    /** An entry of a member list. Its node is 0 if no node has its peer URL. */
+    record Member(String id, int node, boolean isLearner, boolean hasStarted) {}
+
+    /** What a voter says. It serves if a linearizable read succeeds and there is no alarm. */
+    record Answer(String id, boolean serves, boolean advertisesItsUrl, Set<Member> members) {}
+
+    static ClusterTruth of(OperatedLab lab) throws InterruptedException {
+        var pids = new TreeMap<Integer, Long>();
+        lab.findProcesses().forEach((home, process) -> {
+            if (home.matches("turtle\\d")) {
+                pids.put(Integer.parseInt(home.substring("turtle".length())), process.pid());
+            }
+        });
+        var answers = new ConcurrentSkipListMap<Integer, Answer>();
+        InParallel.forEach(List.copyOf(pids.keySet()), node -> ask(lab, node).ifPresent(it -> answers.put(node, it)));
+        return new ClusterTruth(pids, answers);
+    }
+
+    private static Optional<Answer> ask(OperatedLab lab, int node) {
+        var status =
+                Json.read(lab.etcdctl(node, "endpoint status -w json").out()).at("/0/Status");
+        if (!status.has("leader") || status.path("isLearner").asBoolean()) {
+            return Optional.empty();
+        }
+        if (!lab.etcdctl(node, "get anything").succeeded()) {
+            return Optional.empty();
+        }
+        var id = hex(status.at("/header/member_id"));
+        boolean advertisesItsUrl = false;
+        var members = new HashSet<Member>();
+        for (var member :
+                Json.read(lab.etcdctl(node, "member list -w json").out()).path("members")) {
+            if (hex(member.path("ID")).equals(id)) {
+                advertisesItsUrl = member.at("/clientURLs/0").asText().equals(lab.clientUrl(node));
+            }
+            members.add(new Member(
+                    hex(member.path("ID")),
+                    lab.nodeAt(member.at("/peerURLs/0").asText()),
+                    member.path("isLearner").asBoolean(),
+                    member.has("name")));
+        }
+        return Optional.of(new Answer(id, !status.has("errors"), advertisesItsUrl, members));
+    }
+
+    private static String hex(JsonNode id) {
+        return id.bigIntegerValue().toString(16);
+    }
+
+    /** The member list on which all that answer agree, each as a different member of it; otherwise empty. */
+    Set<Member> members() {
+        var lists = answers.values().stream().map(Answer::members).distinct().toList();
+        long ids = answers.values().stream().map(Answer::id).distinct().count();
+        return lists.size() == 1 && ids == answers.size() ? lists.getFirst() : Set.of();
+    }
+
+    long countVoters() {
+        return members().stream().filter(it -> !it.isLearner()).count();
+    }
+
+    /** Whether all voters serve, and all learners run. etcdctl can tell no more about a learner. */
+    boolean isHealthy() {
+        return !answers.isEmpty()
+                && countVoters() == answers.size()
+                && answers.values().stream().allMatch(Answer::serves)
+                && members().stream()
+                        .noneMatch(it -> it.isLearner() && !(it.hasStarted() && pids.containsKey(it.node())));
+    }
+
+    /** Whether, besides, every running node is a voter that is listed at its own URLs. */
+    boolean isFlawless() {
+        return isHealthy() && answers.size() == pids.size() && hasCorrectUrls();
+    }
+
+    boolean hasCorrectUrls() {
+        return answers.values().stream().allMatch(Answer::advertisesItsUrl)
+                && answers.entrySet().stream()
+                        .allMatch(it ->
+                                members().contains(new Member(it.getValue().id(), it.getKey(), false, true)));
+    }
+}

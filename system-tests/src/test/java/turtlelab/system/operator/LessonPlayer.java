@@ -1,0 +1,103 @@
+package turtlelab.system.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import turtlelab.common.base.Json;
+import turtlelab.common.labclock.RaftStatusReport;
+import turtlelab.labctl.cli.Labctl;
+import turtlelab.labctl.fault.relay.MessageEvent;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.LabFinder;
+import turtlelab.labctl.slowmotion.TimeController;
+
+/** A participant in a paused lesson. Once the step is done, each further move does nothing. */
+final class LessonPlayer {
+    static final List<String> NODES = List.of("turtle1", "turtle2", "turtle3");
+
+    private final OperatedLab terminal;
+    private final LiveLab lab;
+    private final TimeController time;
+    private JsonNode state;
+
+    LessonPlayer(OperatedLab terminal, Path folder, String lesson) {
+        this.terminal = terminal;
+        assertThat(terminal.labctl("lesson start " + lesson).exitCode()).isZero();
+        lab = LabFinder.findIn(Labctl.session(System.getenv(), folder)).orElseThrow();
+        time = new TimeController(lab);
+        state = check();
+    }
+
+    JsonNode check() {
+        state = Json.read(terminal.labctl("lesson check --json").output());
+        return state;
+    }
+
+    boolean isDone() {
+        return state.path("met").asBoolean();
+    }
+
+    boolean isDeadEnd() {
+        return state.path("deadEnd").asBoolean();
+    }
+
+    /** The reports of the running nodes. */
+    Map<String, RaftStatusReport> nodes() {
+        return time.nodes();
+    }
+
+    boolean leads(String node) {
+        return nodes().get(node).standing().office() == RaftStatusReport.RaftRole.LEADER;
+    }
+
+    List<MessageEvent> held() throws InterruptedException {
+        return time.held();
+    }
+
+    /** Runs a command, which must succeed, also in a step that is done. */
+    void run(String line) {
+        assertThat(terminal.labctl(line).exitCode()).as(line).isZero();
+        check();
+    }
+
+    void move(String line) {
+        if (!isDone()) {
+            run(line);
+        }
+    }
+
+    /** Sends a request, and returns when the node has received it. The response may need further moves. */
+    void send(String node, String request) {
+        if (isDone()) {
+            return;
+        }
+        var before = nodes().get(node).calls();
+        var line = "ctl --endpoints=%s %s".formatted(lab.endpoint(lab.spec().node(node)), request);
+        var client = Thread.ofPlatform().daemon().start(() -> terminal.labctl(line));
+        eventually(
+                node + " receives " + request,
+                () -> !client.isAlive() || !nodes().get(node).calls().equals(before));
+        check();
+    }
+
+    /** One of the commands behind the stage's buttons. Messages are likelier than the others, as in a class. */
+    String chooseMove(RandomGenerator random) throws InterruptedException {
+        var node = NODES.get(random.nextInt(NODES.size()));
+        var held = held();
+        if (!held.isEmpty() && random.nextInt(3) > 0) {
+            var which = random.nextInt(3) == 0
+                    ? "--all"
+                    : String.valueOf(held.get(random.nextInt(held.size())).number());
+            return (random.nextInt(3) == 0 ? "time drop " : "time deliver --no-delay ") + which;
+        }
+        if (!nodes().containsKey(node)) {
+            return "start " + node;
+        }
+        return leads(node) || random.nextInt(3) == 0 ? "kill " + node : "time timeout " + node;
+    }
+}

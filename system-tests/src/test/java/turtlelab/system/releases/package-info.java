@@ -1,0 +1,2 @@
+/** Tests with releases of etcd and Kubernetes. */
+package turtlelab.system.releases;

@@ -1,0 +1,154 @@
+package turtlelab.system.rules;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.action.CommandConsole;
+import turtlelab.classroom.host.SeatDirectory;
+import turtlelab.classroom.lesson.format.LessonScope;
+import turtlelab.common.client.LivenessProbe;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.MachineReset;
+import turtlelab.labctl.lab.LabSpec;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.teach.command.CommandInterpreter;
+import turtlelab.labctl.teach.lesson.CapturingInvoker;
+import turtlelab.labctl.teach.lesson.LessonHost;
+
+/** Tests that labctl and the step library go through the core. This module is the first that sees all their classes. */
+class CoreRulesTest {
+    private static final String[] CORE = {
+        "turtlelab.labctl.provider..", "turtlelab.labctl.fault..", "turtlelab.labctl.lab.."
+    };
+    private static final String CLI = "turtlelab.labctl.cli..";
+
+    private static final List<Path> FOLDERS = Stream.of(
+                    "features", "labctl", "labctl/core", "labctl/checker", "labctl/classroom")
+            .map(it -> Path.of("..", it, "target/classes/turtlelab"))
+            .toList();
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(FOLDERS);
+
+    @Test
+    void onlyTheCoreUsesProbesInjectorsAndActions() {
+        var probesAndInjectors = belongToAnyOf(
+                ClusterProbe.class, LivenessProbe.class, LabMembership.class, FaultInjector.class, MachineReset.class);
+        var actions = resideInAnyPackage("turtlelab.labctl.lab.action", "turtlelab.labctl.fault.action");
+
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(CORE)
+                .should()
+                .dependOnClassesThat(probesAndInjectors.or(actions))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheProbeMakesSnapshots() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("turtlelab.labctl.lab.status")
+                .should()
+                .callConstructorWhere(describe(
+                        "it makes a LabStatus", it -> it.getTargetOwner().isEquivalentTo(LabStatus.class)))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyEntryPointsDependOnTheCommandLine() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(CLI)
+                .and(describe(
+                        "have no main method",
+                        it -> it.tryGetMethod("main", String[].class).isEmpty()))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(CLI, "picocli..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void theHostedServerAndTheCommandBoxAreTeachingCode() {
+        noClasses()
+                .that()
+                .implement(SeatDirectory.class)
+                .or()
+                .implement(CommandConsole.class)
+                .should()
+                .resideOutsideOfPackage("turtlelab.labctl.teach..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void theHostedServerRunsCommandsOnlyInTheCommandBox() {
+        noClasses()
+                .that()
+                .resideInAPackage("turtlelab.labctl.teach.host")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(CommandInterpreter.class, CapturingInvoker.class, LessonHost.CommandResult.class)
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheAllowListDecidesWhichFilesACommandMayName() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("turtlelab.labctl.teach.command")
+                .should()
+                .callMethodWhere(describe(
+                        "it checks a file for another class",
+                        it -> it.getTargetOwner().isEquivalentTo(LessonScope.class)
+                                && !it.getOriginOwner().equals(it.getTargetOwner())
+                                && it.getName().matches("checkFile|checkCertificate")))
+                .check(CLASSES);
+    }
+
+    @Test
+    void aConfigurationIsNotCalledALab() {
+        noMethods()
+                .that()
+                .haveRawReturnType(LabSpec.class)
+                .should()
+                .haveName("lab")
+                .check(CLASSES);
+    }
+
+    @Test
+    void backgroundProcessesAreKilledThroughTheirDriver() {
+        noClasses()
+                .that()
+                .resideInAPackage("turtlelab.labctl..")
+                .should()
+                .callMethod(ProcessHandle.class, "destroyForcibly")
+                .check(CLASSES);
+    }
+
+    /** ArchUnit does not see string constants, so this rule reads the class files. */
+    @Test
+    void onlyTheCommonClientSpellsGatewayPaths() throws IOException {
+        for (var type : CLASSES) {
+            var file = Path.of(type.getSource().orElseThrow().getUri());
+            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)
+                            .replace("turtlelab/etcdctl/v3/", "")
+                            .contains("/v3/"))
+                    .as("%s spells a path of the gateway", type.getName())
+                    .isFalse();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The conventions and architecture rules that span all modules. */
+package turtlelab.system.rules;
