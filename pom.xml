@@ -51,6 +51,9 @@
     <it.classes>CoreFeaturesIT</it.classes>
     <it.classes.all>*IT,!CoreFeaturesIT</it.classes.all>
     <it.excludedTags>${test.long}</it.excludedTags>
+    <test.agent/>
+    <pitest.classes>none</pitest.classes>
+    <pitest.tests>turtlelab.*Test</pitest.tests>
     <test.names/>
     <it.names/>
     <test.names.none>true</test.names.none>
@@ -470,7 +473,7 @@
             <forkCount>${test.processes}</forkCount>
             <runOrder>alphabetical</runOrder>
             <excludedGroups>${test.long}</excludedGroups>
-            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline}</argLine>
+            <argLine>${test.agent} ${test.java} ${test.access} ${test.assertions} ${test.deadline}</argLine>
             <properties>
               <configurationParameters>${test.junit}</configurationParameters>
             </properties>
@@ -842,6 +845,86 @@
                     <arg>${errorprone.test}</arg>
                   </compilerArgs>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- -Pcoverage reports the lines that each module's unit tests reach, in target/site/jacoco. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <test.agent>@{jacoco.agent}</test.agent>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <propertyName>jacoco.agent</propertyName>
+              <includes>
+                <include>turtlelab/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- -Ppitest plants bugs in the classes that a module names in pitest.classes, and reports those that
+         its unit tests miss, in target/pit-reports. PIT runs the tests itself. -->
+    <profile>
+      <id>pitest</id>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>${pitest.classes}</targetClasses>
+              <targetTests>${pitest.tests}</targetTests>
+              <excludedGroups>${test.long}</excludedGroups>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <argLine>${test.java} ${test.access} -Xmx512m</argLine>
+              <outputFormats>HTML,XML</outputFormats>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

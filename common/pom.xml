@@ -14,6 +14,8 @@
 
   <properties>
     <test.processes>2</test.processes>
+    <pitest.classes>turtlelab.common.quorum.*</pitest.classes>
+    <pitest.tests>turtlelab.common.quorum.*Test</pitest.tests>
   </properties>
 
   <dependencies>

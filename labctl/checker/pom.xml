@@ -13,6 +13,10 @@
   <artifactId>checker</artifactId>
   <name>Turtle Lab: the consistency checker</name>
 
+  <properties>
+    <pitest.classes>turtlelab.checker.check.*,turtlelab.checker.result.*</pitest.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
