@@ -13,6 +13,10 @@
   <artifactId>core</artifactId>
   <name>Turtle Lab: labctl's core: labs, their faults and their diagnosis</name>
 
+  <properties>
+    <pitest.classes>*.lab.action.*,*.lab.status.*,*.lab.diagnosis.*,*.FaultInjector,*.FaultPreflight</pitest.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
@@ -25,10 +29,6 @@
     <dependency>
       <groupId>org.turtlelab</groupId>
       <artifactId>checker</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.turtlelab</groupId>
-      <artifactId>etcdctl</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -3,18 +3,20 @@ package turtlelab.features.lab;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.Waits;
 import turtlelab.features.timeline.FaultSpan;
 import turtlelab.features.timeline.Timeline;
+import turtlelab.features.timeline.TimelineEvent;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.event.FaultEvent;
+import turtlelab.labctl.fault.event.LabListener;
+import turtlelab.labctl.fault.event.NodeListener;
+import turtlelab.labctl.fault.event.ProcessEvent;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -22,15 +24,17 @@ import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * A recorder that adds a lab's faults to the timeline, whichever process injects them. It follows the lab's fault
- * file, and {@link LabObserver} tells it of nodes that are killed or paused without an entry there. Thread-safe.
+ * A recorder that adds a lab's faults to the timeline, whichever process injects them. A node that is killed or paused
+ * without such a fault is recorded as one too. Thread-safe.
  */
-final class FaultRecorder {
+final class FaultRecorder implements LabListener {
+    private static final Duration INTERVAL = Duration.ofMillis(50);
+
     /** A number that no fault of a timeline has. */
     private static final int NO_FAULT = 0;
 
     private final LiveLab lab;
-    private final FaultStore store;
+
     private final Timeline timeline;
     private final ScenarioClients clients;
     private final Consumer<Duration> onForeignFault;
@@ -38,80 +42,71 @@ final class FaultRecorder {
     private final Map<Integer, Integer> listed = new HashMap<>();
     /** The timeline's number of the fault that keeps each node down or paused. */
     private final Map<String, Integer> outages = new HashMap<>();
-    /** For each node, the latest time at which a known fault could keep it down. */
-    private final Map<String, Duration> explainedUntil = new HashMap<>();
 
     private final Duration start;
-    private int lastId;
+    private long term;
     private int lastNumber;
     private boolean isInjecting;
 
     /** The callback gets the time of each fault that no step injects. */
     FaultRecorder(LiveLab lab, Timeline timeline, ScenarioClients clients, Consumer<Duration> onForeignFault) {
         this.lab = lab;
-        this.store = new FaultStore(lab.faultDaemon());
+
         this.timeline = timeline;
         this.clients = clients;
         this.onForeignFault = onForeignFault;
         this.start = timeline.now();
-        var earlier = store.read();
-        lastId = earlier.lastId();
-        earlier.faults().stream()
-                .filter(it -> !it.hidden())
-                .forEach(it -> timeline.add("already active: " + it.words()));
     }
 
-    /** Runs an injection. The script gets the fault as it was requested, since a role may be another node next time. */
-    Fault record(FaultSpec spec, Waits.Result<Fault> injection) throws InterruptedException {
-        setInjecting(true);
-        try {
-            var fault = injection.get();
-            synchronized (this) {
-                poll();
-                timeline.setScript(listed.getOrDefault(fault.id(), lastNumber), spec.describe());
-            }
-            return fault;
-        } finally {
-            setInjecting(false);
-        }
+    /** Gives the script the fault as it was requested, since a role may be another node next time. */
+    synchronized void recordRequest(Fault fault, FaultSpec spec) {
+        timeline.setScript(listed.getOrDefault(fault.id(), lastNumber), spec.describe());
     }
 
-    private synchronized void setInjecting(boolean value) {
-        if (value) {
-            poll();
-        }
+    /** Tells whether the faults that appear now are those of a step. */
+    synchronized void setInjecting(boolean value) {
         isInjecting = value;
     }
 
-    synchronized void poll() {
-        var contents = store.read();
-        if (contents.lastId() > lastId) {
-            var added = new TreeMap<Integer, Fault>();
-            store.readEnded().forEach(it -> added.put(it.id(), it));
-            contents.faults().forEach(it -> added.put(it.id(), it));
-            added.subMap(lastId, false, contents.lastId(), true).values().stream()
-                    .filter(it -> !it.hidden())
-                    .forEach(this::add);
+    @Override
+    public void awaitFaultPoll() throws InterruptedException {
+        lab.time().pause(INTERVAL);
+    }
+
+    @Override
+    public synchronized void onFault(FaultEvent event) {
+        switch (event.kind()) {
+            case FOUND -> timeline.add("already active: " + event.fault().words());
+            case INJECTED -> add(event.fault());
+            case ENDED -> end(event.fault());
+            case HEALED -> {}
         }
-        lastId = contents.lastId();
-        var ended = new HashSet<>(listed.keySet());
-        for (var fault : contents.faults()) {
-            boolean hasLapsed = fault.kind().isLinkFault() && fault.isExpiredAt(FaultStore.now());
-            if (!fault.hasHealingBegun() && !hasLapsed) {
-                ended.remove(fault.id());
-            }
-            explain(fault);
-        }
-        for (var id : ended) {
-            var number = Objects.requireNonNull(listed.remove(id));
+    }
+
+    @Override
+    public void onError(RuntimeException failure) {
+        timeline.add("the lab cannot be observed: " + failure.getMessage());
+    }
+
+    @Override
+    public Optional<NodeListener> listenTo(NodeSpec node) {
+        timeline.addNode(node.name());
+        return Optional.of(new NodeRecorder(lab, node.name(), this));
+    }
+
+    private void end(Fault fault) {
+        var number = listed.remove(fault.id());
+        if (number != null) {
             timeline.endFault(number, timeline.now());
             outages.values().remove(number);
         }
     }
 
-    private void explain(Fault fault) {
-        if (fault.kind().isFatal() || fault.kind().effect() == FaultKind.Effect.SUSPEND) {
-            fault.nodes().forEach(it -> explainedUntil.put(it, timeline.now()));
+    /** Records the leader of a new term. */
+    synchronized void recordStatus(String node, NodeStatus status) {
+        if (status.isLeader() && status.term() > term) {
+            term = status.term();
+            timeline.add(TimelineEvent.Kind.LEADER, node, "leader in term " + term);
         }
     }
 
@@ -133,7 +128,7 @@ final class FaultRecorder {
                 at,
                 fault.kind().isInstant() ? Optional.of(at) : Optional.empty()));
         listed.put(fault.id(), lastNumber);
-        explain(fault);
+
         if (fault.nodes().size() == 1 && (fault.kind().endsAtStart() || fault.kind() == FaultKind.PAUSE)) {
             outages.put(fault.nodes().getFirst(), lastNumber);
         }
@@ -163,11 +158,14 @@ final class FaultRecorder {
         addOutage(FaultScript.STOP, node, timeline.now());
     }
 
-    /** Records a node that ran at the given time and is now killed or paused, unless a known fault explains that. */
-    synchronized void recordDown(FaultKind kind, String node, Duration lastUp) {
-        poll();
-        if (!outages.containsKey(node)
-                && explainedUntil.getOrDefault(node, Duration.ZERO).compareTo(lastUp) < 0) {
+    /** Records that a node was killed or paused, unless a fault or a step explains that. */
+    synchronized void recordDown(FaultKind kind, String node, ProcessEvent event) {
+        if (event.explanation() == ProcessEvent.Explanation.FAULT
+                || event.explanation() == ProcessEvent.Explanation.HEALING) {
+            return;
+        }
+        var lastUp = timeline.now().minus(lab.time().since(event.notBefore()));
+        if (!outages.containsKey(node)) {
             addOutage(kind.label(), node, lastUp);
             onForeignFault.accept(lastUp);
         }
@@ -186,7 +184,6 @@ final class FaultRecorder {
         var number = outages.remove(node);
         if (number != null) {
             timeline.endFault(number, timeline.now());
-            explainedUntil.put(node, timeline.now());
         }
     }
 }

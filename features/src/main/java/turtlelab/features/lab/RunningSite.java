@@ -4,6 +4,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.LabProvider;
 
 /** The user's running lab, which is neither started nor removed. */
@@ -21,7 +22,7 @@ public record RunningSite(LiveLab live) implements LabSite {
     /** Healing would otherwise start nodes that the user has stopped. */
     @Override
     public void start() throws InterruptedException {
-        var status = LabProvider.of(live).settle();
+        var status = new ClusterProbe(live).settle();
         LabDiagnosis.requireOneCluster(live, status);
         for (var report : status.reports()) {
             if (!report.isHealthy()) {

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.InParallel;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
@@ -22,12 +21,13 @@ import turtlelab.features.timeline.Timeline;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.event.LabPoller;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.RelayMode;
-import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabDescription;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
@@ -46,11 +46,11 @@ public final class ScenarioLab {
     private final Set<String> written = new HashSet<>();
     private final ScenarioClients clients = new ScenarioClients();
 
-    private LiveLab live;
+    private volatile LiveLab live;
     private LabProvider provider;
     private Optional<Shape> shape;
     private Timeline timeline = new Timeline(Clock.SYSTEM);
-    private Optional<LabObserver> observer = Optional.empty();
+    private Optional<Observer> observer = Optional.empty();
     private Consumer<Duration> onForeignFault = _ -> {};
     private Optional<KeyBackup> backup = Optional.empty();
     private Set<Long> firstMemberIds = Set.of();
@@ -62,6 +62,8 @@ public final class ScenarioLab {
      * @param grown whether all nodes but the first were added while it ran
      */
     record Shape(int nodes, boolean grown) {}
+
+    private record Observer(LabPoller poller, FaultRecorder faults) {}
 
     ScenarioLab(LabSite site) {
         this.site = site;
@@ -134,10 +136,27 @@ public final class ScenarioLab {
         return formerNodes.contains(turtle.name()) ? turtle : live.spec().node(turtle.name());
     }
 
+    public LabProvider provider() {
+        return provider;
+    }
+
+    /** Grows the cluster as {@code labctl add} does. */
+    public void add(NodeSpec turtle) throws InterruptedException {
+        prepareIfNew(turtle);
+        provider.add(turtle.name(), true, Duration.ZERO);
+        timeline.add("added: " + turtle.name());
+    }
+
+    /** Must precede the creation of a node, whose machine may still hold other data. */
+    public void prepareIfNew(NodeSpec turtle) throws InterruptedException {
+        if (!turtles().contains(turtle)) {
+            site.prepareNewNode(turtle);
+        }
+    }
+
     /** Deletes a node that is no member. */
     public void delete(NodeSpec turtle) throws InterruptedException {
-        provider.stop(List.of(turtle));
-        live.remove(turtle);
+        provider.node(turtle).delete();
         formerNodes.add(turtle.name());
     }
 
@@ -181,7 +200,12 @@ public final class ScenarioLab {
         return members().stream().map(RemoteMember::id).collect(Collectors.toSet());
     }
 
-    void markAsGrown() {
+    /** Adds nodes one at a time, each healthy before the next. */
+    void growTo(int turtles) throws InterruptedException {
+        changeForGood("adding members");
+        while (turtles().size() < turtles) {
+            add(NodeNumbering.next(turtles()));
+        }
         shape = Optional.of(new Shape(turtles().size(), true));
     }
 
@@ -198,7 +222,17 @@ public final class ScenarioLab {
 
     /** Injects a fault, also one that breaks the quorum. */
     public Fault inject(FaultSpec spec) throws InterruptedException {
-        return observer.orElseThrow().faults().record(spec, () -> provider.inject(spec, true));
+        var current = observer.orElseThrow();
+        updateTimeline();
+        current.faults().setInjecting(true);
+        try {
+            var fault = provider.faults().add(spec, true);
+            current.poller().pollLab();
+            current.faults().recordRequest(fault, spec);
+            return fault;
+        } finally {
+            current.faults().setInjecting(false);
+        }
     }
 
     /** The active faults on the connections of this client. */
@@ -210,16 +244,16 @@ public final class ScenarioLab {
     /** Heals only these faults. */
     public void heal(List<Fault> faults) throws InterruptedException {
         var ids = faults.stream().map(Fault::id).toList();
-        provider.heal(it -> ids.contains(it.id()));
+        provider.faults().heal(it -> ids.contains(it.id()));
     }
 
     /** Heals the faults, and waits until all nodes are healthy. The user's own faults stay. */
     public void heal() throws InterruptedException {
         timeline.add("healing");
         if (site.isDisposable()) {
-            provider.heal(_ -> true);
+            provider.faults().heal(_ -> true);
         } else {
-            provider.healOwn();
+            provider.faults().healOwn();
         }
         for (var turtle : turtles()) {
             resume(turtle);
@@ -229,7 +263,7 @@ public final class ScenarioLab {
     }
 
     public LabStatus probe() throws InterruptedException {
-        return provider.probe();
+        return new ClusterProbe(live).probe();
     }
 
     /** Starts those of these nodes that are down, and waits until they are healthy. */
@@ -240,12 +274,12 @@ public final class ScenarioLab {
 
     /** Continues the node, if it is paused. */
     public void resume(NodeSpec node) throws InterruptedException {
-        provider.resume(node);
+        provider.node(node).resume();
         recordUp(node);
     }
 
     private void recordUp(NodeSpec node) {
-        observer.ifPresent(it -> it.faults().recordUp(node.name()));
+        observer.ifPresent(it -> it.poller().pollProcesses(node::equals));
     }
 
     /** Stops these nodes gracefully. */
@@ -259,10 +293,11 @@ public final class ScenarioLab {
         var relay = live.faultDaemon().relayMode().orElse(RelayMode.PEERS);
         var endpoints = new ClientEndpoints(live).all();
         stopObserving();
-        InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
+        for (var node : turtles()) {
+            provider.node(node).kill();
+        }
         provider.destroy();
-        provider.restore(snapshot, 0);
-        provider.create(relay);
+        provider.restore(snapshot, 0, relay);
         if (!endpoints.isEmpty()) { // running processes still use them
             live.faultDaemon().ensureRunning();
             new ClientEndpoints(live).write(endpoints);
@@ -278,23 +313,24 @@ public final class ScenarioLab {
 
     private void observe() {
         stopObserving();
-        observer = Optional.of(
-                new LabObserver(live, timeline, new FaultRecorder(live, timeline, clients, onForeignFault)));
+        var faults = new FaultRecorder(live, timeline, clients, onForeignFault);
+        observer = Optional.of(new Observer(new LabPoller(this::live, faults), faults));
+        updateTimeline();
     }
 
-    /** Adds to the timeline at once what another process has done to the lab. */
+    /** Adds to the timeline at once what another process has done to the lab. Machines are too slow to ask. */
     public void updateTimeline() {
-        observer.ifPresent(LabObserver::catchUp);
+        observer.ifPresent(it -> it.poller().pollProcesses(live::hasLocalFiles));
     }
 
     /** Keeps the exit of a member that is being removed from being recorded as a fault. */
-    void expectExit(NodeSpec node) {
+    public void expectExit(NodeSpec node) {
         observer.ifPresent(it -> it.faults().expectExit(node.name()));
     }
 
     /** Ends the recording of faults and leaders. */
     public void stopObserving() {
-        observer.ifPresent(LabObserver::close);
+        observer.ifPresent(it -> it.poller().close());
         observer = Optional.empty();
     }
 

@@ -64,7 +64,7 @@ public final class ScenarioLabHolder {
     /** Provides a healthy lab that grew from one member to this many. */
     public void provideGrown(int turtles) throws InterruptedException {
         if (!tryReuse(new ScenarioLab.Shape(turtles, true))) {
-            new MembershipEditor(create(1)).growTo(turtles);
+            create(1).growTo(turtles);
         }
         begin();
     }

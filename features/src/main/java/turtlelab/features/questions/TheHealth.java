@@ -7,9 +7,9 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.base.Waits;
-import turtlelab.labctl.lab.status.MemberReport;
+import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
-import turtlelab.labctl.provider.LabProvider;
 
 /** Questions about the health of nodes, as clients see it. */
 public final class TheHealth {
@@ -22,7 +22,7 @@ public final class TheHealth {
 
     /** No node of a split lab is healthy, since clients get different data from each. */
     private static NodeHealth health(Actor actor, NodeSpec turtle) {
-        var probe = LabProvider.of(RunTheLab.as(actor).lab().live());
+        var probe = new ClusterProbe(RunTheLab.as(actor).lab().live());
         var report = probe.probe(turtle);
         return report.isHealthy() && Waits.get(probe::probeRoles).split().isPresent()
                 ? NodeHealth.UNHEALTHY
@@ -39,10 +39,20 @@ public final class TheHealth {
         if (status.isHealthy()) {
             return "cluster is healthy";
         }
-        var voters = status.members().stream().filter(MemberReport::isVoter).toList();
-        long healthy =
-                voters.stream().filter(it -> it.health() == NodeHealth.HEALTHY).count();
-        return status.split().isEmpty() && healthy > voters.size() / 2 ? "cluster is degraded" : "cluster is unhealthy";
+        return status.hasHealthyQuorum() ? "cluster is degraded" : "cluster is unhealthy";
+    }
+
+    /** The commands of the repair that {@code labctl status} prints. */
+    public static Question<List<String>> advisedCommands() {
+        return Question.about("the commands that labctl status advises").answeredBy(actor -> {
+            var lab = RunTheLab.as(actor).lab();
+            var status = Waits.get(lab::probe);
+            var diagnosis =
+                    status.isFlawless() ? LabDiagnosis.NONE : lab.provider().diagnose(status);
+            return diagnosis.plan().stream()
+                    .map(it -> "labctl " + String.join(" ", it.command()))
+                    .toList();
+        });
     }
 
     /** The nodes and other members that are not healthy, and whether they form separate clusters. */

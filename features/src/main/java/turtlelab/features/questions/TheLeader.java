@@ -7,9 +7,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
-import turtlelab.labctl.provider.LabProvider;
 
 /** Questions about the leader, as the nodes report it. */
 public final class TheLeader {
@@ -22,7 +22,7 @@ public final class TheLeader {
     }
 
     private static LabStatus probe(ScenarioLab lab) {
-        return Waits.get(LabProvider.of(lab.live())::probeRoles);
+        return Waits.get(new ClusterProbe(lab.live())::probeRoles);
     }
 
     /** Whether all the other turtles name one leader, and it is one of them. */

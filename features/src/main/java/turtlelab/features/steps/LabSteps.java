@@ -2,6 +2,7 @@ package turtlelab.features.steps;
 
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
@@ -107,7 +108,15 @@ public final class LabSteps {
         Expect.within(limit, theOperator(), TheHealthSummary.ofLabctl(), is(summary));
     }
 
-    @StepDoc(order = 12, value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
+    @StepDoc(
+            order = 12,
+            value = "The fix that `labctl status` prints has this command, such as \"labctl replace turtle3\".")
+    @Then("within {limit} labctl status advises {string}")
+    public void statusAdvises(Duration limit, String command) {
+        Expect.within(limit, theOperator(), TheHealth.advisedCommands(), hasItem(command));
+    }
+
+    @StepDoc(order = 13, value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
     @When("{duration} pass(es)")
     @When("I wait {duration}")
     public void timePasses(Duration length) throws InterruptedException {

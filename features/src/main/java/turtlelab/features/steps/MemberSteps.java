@@ -74,7 +74,19 @@ public final class MemberSteps {
                 ChangeMembers.byStarting(turtle));
     }
 
-    @StepDoc(order = 9, value = "Counts the voters that have started at least once.")
+    @StepDoc(order = 9, value = "Does what `labctl add` does: it adds a learner, starts it and promotes it.")
+    @When("labctl adds {turtle}")
+    public void labctlAdds(NodeSpec turtle) {
+        change(ChangeMembers.byLabctlAdd(turtle));
+    }
+
+    @StepDoc(order = 10, value = "Does what `labctl replace` does, and fails where that would refuse.")
+    @When("labctl replaces {turtle}")
+    public void labctlReplaces(NodeSpec turtle) {
+        change(ChangeMembers.byLabctlReplace(turtle));
+    }
+
+    @StepDoc(order = 11, value = "Counts the voters that have started at least once.")
     @Then("the cluster has {int} voting members")
     public void hasVoters(int count) {
         var members = theLab().operator().call(GatewayCluster::members);

@@ -24,7 +24,7 @@ import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
 import turtlelab.labctl.fault.schedule.ScriptParser;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /** Steps that run many faults, at random or from a script; one instance per scenario. */
 @StepDoc("Random faults and fault scripts")
@@ -66,7 +66,7 @@ public final class ScriptSteps {
         var cluster = new RandomScript(
                 RunSettings.current().seed() + SEED_STRIDE * randomSteps++,
                 length,
-                LabProvider.of(lab.live()).examine().voters(),
+                new ClusterProbe(lab.live()).examine().voters(),
                 it -> supported.unsupportedReason(it).isEmpty()
                         && (lab.isDisposable() || !it.kind().isIrreversible()));
         var clients = RunProcesses.as(theOperator()).all().stream()

@@ -3,6 +3,7 @@ package turtlelab.etcdctl;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import turtlelab.common.base.LightJson;
 import turtlelab.common.text.GoText;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.etcdctl.context.CtlContext;
@@ -13,7 +14,6 @@ import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.flag.Pflags;
 import turtlelab.etcdctl.format.AsciiTable;
-import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.v3.V3Flags;
 import turtlelab.etcdctl.v3.V3Subcommand;
 

@@ -9,6 +9,7 @@ import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.provider.LabProvider;
@@ -72,7 +73,7 @@ final class BenchLab implements AutoCloseable {
     }
 
     private NodeReport leaderReport() throws InterruptedException {
-        return LabProvider.of(lab)
+        return new ClusterProbe(lab)
                 .settle()
                 .leader()
                 .orElseThrow(() ->

@@ -10,6 +10,7 @@ import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.bench.workload.GrpcLoadLoop;
 import turtlelab.labctl.bench.workload.UnaryLoad;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.provider.StartOptions;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -40,16 +41,20 @@ record FailoverBench(BenchLab lab) {
             killer.join();
             acknowledged.add(end);
         }
-        new LabProvider(lab.live(), ProgressReporter.silent(), Duration.ofMinutes(1)).startNodes(List.of(leader));
-        new LabProvider(lab.live(), ProgressReporter.silent(), RECOVERY_TIMEOUT)
-                .awaitHealthy(lab.live().spec().nodes());
+        new LabProvider(lab.live(), ProgressReporter.silent(), Duration.ofMinutes(1))
+                .start(List.of(leader), StartOptions.UNCOMPARED);
+        for (var node : lab.live().spec().nodes()) {
+            new LabProvider(lab.live(), ProgressReporter.silent(), RECOVERY_TIMEOUT)
+                    .node(node)
+                    .awaitHealthy();
+        }
         return longestGap(acknowledged.stream().sorted().toList()) / 1e6;
     }
 
     private void killAfterDelay(NodeSpec leader) {
         try {
             lab.live().time().pause(KILL_DELAY);
-            LabProvider.of(lab.live()).kill(leader);
+            LabProvider.of(lab.live()).node(leader).kill();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

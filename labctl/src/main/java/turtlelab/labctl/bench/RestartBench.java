@@ -2,6 +2,7 @@ package turtlelab.labctl.bench;
 
 import java.time.Duration;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.provider.StartOptions;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A benchmark of the time that all three nodes take from launch to healthy, with existing data. */
@@ -13,7 +14,7 @@ record RestartBench(BenchLab lab) {
         var nodes = lab.live().spec().nodes();
         new LabProvider(lab.live(), ProgressReporter.silent(), TIMEOUT).stop(nodes);
         long start = System.nanoTime();
-        new LabProvider(lab.live(), ProgressReporter.silent(), TIMEOUT).startNodes(nodes);
+        new LabProvider(lab.live(), ProgressReporter.silent(), TIMEOUT).start(nodes, StartOptions.UNCOMPARED);
         return (System.nanoTime() - start) / 1e6;
     }
 }

@@ -9,7 +9,7 @@ import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.fault.schedule.FaultListener;
+import turtlelab.labctl.fault.event.LabPoller;
 import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.fault.schedule.ScriptRunner;
 import turtlelab.labctl.lab.LiveLab;
@@ -41,9 +41,14 @@ public final class CheckRun {
     public void run(CheckTarget target, FaultScript script, Options options) throws InterruptedException {
         var lab = target.lab();
         if (lab.isPresent()) {
-            try (var monitor = new NodeMonitor(lab.get(), target.urls().keySet(), recorder, output);
-                    var _ = new FaultListener(lab.get(), it -> recordFault(it, monitor))) {
-                loadAndCatchUp(() -> runScript(lab.get(), script, options), options);
+            var listener = new LabEventRecorder(lab.get(), target.urls().keySet(), recorder, output);
+            try (var poller = new LabPoller(lab::get, listener)) {
+                poller.pollProcesses(_ -> true);
+                try {
+                    loadAndCatchUp(() -> runScript(lab.get(), script, options), options);
+                } finally {
+                    poller.pollProcesses(_ -> true);
+                }
             }
         } else {
             loadAndCatchUp(() -> continueFor(options.length().orElseThrow()), options);
@@ -136,15 +141,5 @@ public final class CheckRun {
                     time.since(startNanos).toMillis() / 1e3,
                     operations));
         }
-    }
-
-    private void recordFault(FaultListener.FaultEvent event, NodeMonitor monitor) {
-        if (event.healed()) {
-            recorder.healed(event.fault().id());
-        } else {
-            monitor.injected(event.fault());
-            recorder.injected(event.fault().id(), event.fault().words());
-        }
-        output.accept(event.toString());
     }
 }

@@ -23,6 +23,7 @@ import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabDescription;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.provider.LabProvider;
@@ -45,15 +46,15 @@ public record CheckTarget(String title, SequencedMap<String, URI> urls, Optional
      * @throws LabException if no node runs, or another cluster could get the requests
      */
     public static CheckTarget of(LiveLab lab) throws InterruptedException {
-        var provider = LabProvider.of(lab);
-        provider.requireOwnEndpoints();
-        var status = provider.settle();
+
+        new ClusterProbe(lab).requireOwnEndpoints();
+        var status = new ClusterProbe(lab).settle();
         // A machine of another lab may have the address of one that is down.
         boolean hasStranger = status.reports().stream()
                 .anyMatch(it -> it.hasLostMachine()
                         && lab.client(it.node()).status().toOptional().isPresent());
         if (!status.hasRunningNode() || hasStranger) {
-            throw LabException.refused(provider.diagnose(status).explain("the lab cannot be checked"));
+            throw LabException.refused(LabProvider.of(lab).diagnose(status).explain("the lab cannot be checked"));
         }
         var urls = new LinkedHashMap<String, URI>();
         for (var report : status.memberNodes()) {

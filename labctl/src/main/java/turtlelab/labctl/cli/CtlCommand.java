@@ -28,9 +28,9 @@ import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.provider.LabFinder;
-import turtlelab.labctl.provider.LabProvider;
 
 /**
  * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on
@@ -100,7 +100,7 @@ final class CtlCommand {
         }
         var lab = LabFinder.findIn(session);
         if (lab.isPresent() && line.filter(it -> OFFLINE.contains(it.command())).isEmpty()) {
-            LabProvider.of(lab.get()).requireOwnEndpoints();
+            new ClusterProbe(lab.get()).requireOwnEndpoints();
         }
         lab.map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
                 .or(() -> session.seat().map(it -> it.serviceAddress(Ports.STANDARD.client())))
@@ -111,7 +111,7 @@ final class CtlCommand {
     /** A snapshot is of one node, and the leader has applied most. */
     private static String snapshotSource(LiveLab lab) {
         try {
-            var status = LabProvider.of(lab).probeRoles();
+            var status = new ClusterProbe(lab).probeRoles();
             var responding = status.reports().stream()
                     .filter(it -> it.status().isPresent())
                     .findFirst();

@@ -11,7 +11,6 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
@@ -44,31 +43,26 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
         try (var temporary = TemporaryLab.open(engine, heap, nodes)) {
             var lab = temporary.live();
             var turtles = lab.spec().nodes();
-            provision(lab, turtles);
+            LabProvider.of(lab, ProgressReporter.ofNotes(progress::note))
+                    .provision(_ -> BootstrapConfig.newCluster(lab.spec(), lab.driver()));
             var writeTimeline = measure(lab, turtles, pause);
             return new ComparisonReport.Variant(name, writeTimeline, summary(writeTimeline));
         }
     }
 
-    private void provision(LiveLab lab, List<NodeSpec> turtles) throws InterruptedException {
-        new LabPreflight(lab).check(turtles);
-        lab.prepare(progress::note);
-        lab.folder().record(lab.spec());
-        lab.create(turtles, progress::note);
-        var bootstrap = BootstrapConfig.newCluster(lab.spec(), lab.driver());
-        InParallel.forEach(turtles, node -> lab.provision(node, bootstrap));
-    }
-
     private WriteTimeline measure(LiveLab lab, List<NodeSpec> turtles, Duration pause) throws InterruptedException {
+        var provider = new LabProvider(lab, ProgressReporter.silent(), TIMEOUT);
         try (var writeProbe = WriteProbe.begin(lab, turtles)) {
             var leader = new LeaderPoller(lab, writeProbe);
             for (var node : turtles) {
-                lab.launch(node);
+                provider.node(node).launch();
                 writeProbe.mark(node.name() + STARTED);
                 leader.pollFor(pause);
             }
             leader.await();
-            new LabProvider(lab, ProgressReporter.silent(), TIMEOUT).awaitHealthy(turtles);
+            for (var node : turtles) {
+                provider.node(node).awaitHealthy();
+            }
             writeProbe.mark(HEALTHY);
             lab.time().pause(AFTER);
             return writeProbe.end();

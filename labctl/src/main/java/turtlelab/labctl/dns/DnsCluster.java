@@ -16,8 +16,10 @@ import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.provider.StartOptions;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -73,10 +75,11 @@ public final class DnsCluster {
         new LabPreflight(lab).check(lab.spec().nodes());
         new StaleRecords(provider, publication()).checkNone();
         try {
-            lab.prepare(progress::note);
+
             lab.folder().record(lab.spec());
             publication().save(lab);
-            lab.create(lab.spec().nodes(), progress::note);
+            int expected = plan.oneByOne() ? 0 : lab.spec().nodes().size();
+            LabProvider.of(lab, ProgressReporter.ofNotes(progress::note)).provision(node -> bootstrap(node, expected));
             if (plan.oneByOne()) {
                 startOneByOne(plan);
             } else {
@@ -98,10 +101,7 @@ public final class DnsCluster {
 
     private void startTogether(Plan plan) throws InterruptedException {
         var nodes = lab.spec().nodes();
-        for (var node : nodes) {
-            lab.provision(node, bootstrap(node, nodes.size()));
-            publish(node);
-        }
+        nodes.forEach(this::publish);
         var observers = new ArrayList<DnsReadinessCheck.Observer>();
         for (var node : nodes) {
             var address = Optional.of(lab.driver().location(node).address());
@@ -112,21 +112,20 @@ public final class DnsCluster {
         new DnsReadinessCheck(domain.name(), nodes.size(), lab.time())
                 .run(observers, new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause), progress::note);
         progress.note("every node's resolver sees all %d of them".formatted(nodes.size()));
-        new LabProvider(lab, progress, plan.startTimeout()).startNodes(nodes);
+        new LabProvider(lab, progress, plan.startTimeout()).start(nodes, StartOptions.UNCOMPARED);
     }
 
     /** Provokes a split bootstrap: an early node takes a partial list for the full membership. */
     private void startOneByOne(Plan plan) throws InterruptedException {
         var nodes = lab.spec().nodes();
-        for (var node : nodes) {
-            lab.provision(node, bootstrap(node, 0));
-        }
+
         for (var node : nodes) {
             publish(node);
-            lab.launch(node);
+            var operator = new LabProvider(lab, progress, plan.startTimeout()).node(node);
+            operator.launch();
             progress.stage(node.name(), "started before the next one is published");
             if (node.equals(nodes.getFirst())) {
-                new LabProvider(lab, progress, plan.startTimeout()).awaitHealthy(List.of(node));
+                operator.awaitHealthy();
             } else {
                 awaitReachable(node, plan.startTimeout());
             }
@@ -136,7 +135,7 @@ public final class DnsCluster {
     /** The node never becomes healthy, but the split can only be diagnosed once it responds. */
     private void awaitReachable(NodeSpec node, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
-        while (LabProvider.of(lab).probeHealth(node).health() == NodeHealth.UNREACHABLE) {
+        while (new ClusterProbe(lab).probeHealth(List.of(node)).report(node).health() == NodeHealth.UNREACHABLE) {
             if (deadline.isOver()) {
                 progress.note("%s does not respond: see `labctl logs`".formatted(node.name()));
                 return;

@@ -9,6 +9,7 @@ import turtlelab.labctl.lab.diagnosis.Cause;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.LabProvider;
 
 /**
@@ -41,7 +42,7 @@ record NodeChecks(LiveLab lab) {
     private List<Diagnostic> examineCluster() {
         var provider = LabProvider.of(lab);
         try {
-            var status = provider.examine();
+            var status = new ClusterProbe(lab).examine();
             var findings = new ArrayList<Diagnostic>();
             var diagnosis = provider.diagnose(status);
             for (var report : status.reports()) {

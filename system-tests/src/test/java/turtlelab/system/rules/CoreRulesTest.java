@@ -7,12 +7,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,40 +22,100 @@ import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.host.SeatDirectory;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.common.client.LivenessProbe;
+import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.exec.Shell;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.LabSpec;
-import turtlelab.labctl.lab.status.ClusterProbe;
-import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.teach.command.CommandInterpreter;
 import turtlelab.labctl.teach.lesson.CapturingInvoker;
 import turtlelab.labctl.teach.lesson.LessonHost;
 
-/** Tests that labctl and the step library go through the core. This module is the first that sees all their classes. */
+/** Tests that labctl and the step library go through the core. */
 class CoreRulesTest {
     private static final String[] CORE = {
-        "turtlelab.labctl.provider..", "turtlelab.labctl.fault..", "turtlelab.labctl.lab.."
+        "turtlelab.labctl.provider..", "turtlelab.labctl.fault..", "turtlelab.labctl.lab..", "turtlelab.drivers.."
     };
     private static final String CLI = "turtlelab.labctl.cli..";
 
     private static final List<Path> FOLDERS = Stream.of(
-                    "features", "labctl", "labctl/core", "labctl/checker", "labctl/classroom")
+                    "features", "labctl", "labctl/core", "labctl/drivers", "labctl/checker", "labctl/classroom")
             .map(it -> Path.of("..", it, "target/classes/turtlelab"))
             .toList();
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(FOLDERS);
 
     @Test
-    void onlyTheCoreUsesProbesInjectorsAndActions() {
-        var probesAndInjectors = belongToAnyOf(
-                ClusterProbe.class, LivenessProbe.class, LabMembership.class, FaultInjector.class, MachineReset.class);
-        var actions = resideInAnyPackage("turtlelab.labctl.lab.action", "turtlelab.labctl.fault.action");
-
+    void actionsAndInjectorsComeOnlyFromTheProvider() {
+        var changing = resideInAnyPackage("turtlelab.labctl.lab.action", "turtlelab.labctl.fault.action")
+                .or(belongToAnyOf(FaultInjector.class, MachineReset.class, LivenessProbe.class));
         noClasses()
                 .that()
                 .resideOutsideOfPackages(CORE)
                 .should()
-                .dependOnClassesThat(probesAndInjectors.or(actions))
+                .callConstructorWhere(
+                        describe("it makes an action or an injector", it -> changing.test(it.getTargetOwner())))
+                .check(CLASSES);
+    }
+
+    /** The forbidden methods are found by following calls, so a new method of {@code LiveLab} needs no entry here. */
+    @Test
+    void onlyTheProviderChangesANode() {
+        var accesses = CLASSES.stream()
+                .flatMap(it -> it.getAccessesFromSelf().stream())
+                .toList();
+        var changing = new HashSet<String>();
+        accesses.stream()
+                .filter(CoreRulesTest::changesANodeDirectly)
+                .forEach(it -> changing.add(it.getTarget().getFullName()));
+        var belowTheProvider = resideInAnyPackage("turtlelab.labctl.lab", "turtlelab.labctl.cert");
+        var inner = accesses.stream()
+                .filter(it -> belowTheProvider.test(it.getOriginOwner()))
+                .toList();
+        for (int known = 0; known < changing.size(); ) {
+            known = changing.size();
+            for (var access : inner) {
+                if (changing.contains(access.getTarget().getFullName())) {
+                    changing.add(access.getOrigin().getFullName());
+                }
+            }
+        }
+
+        assertThat(String.join(" ", changing)).contains("LiveLab.wipe", "LiveLab.reconfigure", "LiveLab.launch");
+        var core = resideInAnyPackage(CORE).or(belowTheProvider);
+        assertThat(accesses)
+                .filteredOn(it -> !core.test(it.getOriginOwner())
+                        && changing.contains(it.getTarget().getFullName()))
+                .extracting(JavaAccess::getDescription)
+                .isEmpty();
+    }
+
+    private static boolean changesANodeDirectly(JavaAccess<?> access) {
+        var owner = access.getTargetOwner();
+        return switch (access.getName()) {
+            case "create", "destroy", "launch", "signal" -> owner.isAssignableTo(Driver.class);
+            case "write", "upload" -> owner.isAssignableTo(Shell.class);
+            case "delete", "setAside", "moveIn", "moveWalToItsDirectory" -> owner.isEquivalentTo(NodeData.class);
+            default -> false;
+        };
+    }
+
+    /** No rule can see what a script does, so a node's shell is left to the classes that read, and to the user. */
+    @Test
+    void onlyReadersGetTheShellOfANode() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(CORE)
+                .and()
+                .resideOutsideOfPackages("turtlelab.labctl.cert", "turtlelab.labctl.doctor..")
+                .and()
+                .haveNameNotMatching(".*[.](ExecCommand|LogsCommand|InspectorConnection)")
+                .should()
+                .accessTargetWhere(describe(
+                        "it opens a node's shell",
+                        it -> it.getName().equals("shell")
+                                && it.getTargetOwner().isAssignableTo(Driver.class)))
                 .check(CLASSES);
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.util.Locale;
+import turtlelab.common.base.LightJson;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.etcdctl.http.LightJson;
 import turtlelab.labctl.setting.LabSettings;
 
 /**

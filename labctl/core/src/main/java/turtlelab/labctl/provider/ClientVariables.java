@@ -14,6 +14,7 @@ import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /** The etcdctl environment variables for certificates and login, which labctl also reads. */
 public final class ClientVariables {
@@ -56,7 +57,7 @@ public final class ClientVariables {
 
     /** Shell exports that connect etcdctl to the lab with this certificate. */
     public static List<String> exports(LiveLab lab, CertSubject subject) {
-        LabProvider.of(lab).requireOwnEndpoints();
+        new ClusterProbe(lab).requireOwnEndpoints();
         var files = lab.authority().files(subject);
         return List.of(
                 export(ENDPOINTS, lab.endpoints()),

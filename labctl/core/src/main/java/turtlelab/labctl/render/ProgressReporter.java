@@ -1,5 +1,7 @@
 package turtlelab.labctl.render;
 
+import java.util.function.Consumer;
+
 /** A display of each node's progress. Thread-safe. */
 public interface ProgressReporter extends AutoCloseable {
 
@@ -15,12 +17,19 @@ public interface ProgressReporter extends AutoCloseable {
 
     /** A reporter that prints nothing. */
     static ProgressReporter silent() {
+        return ofNotes(_ -> {});
+    }
+
+    /** A reporter that passes on the messages, and shows no stages. */
+    static ProgressReporter ofNotes(Consumer<String> notes) {
         return new ProgressReporter() {
             @Override
             public void stage(String node, String stage) {}
 
             @Override
-            public void note(String text) {}
+            public void note(String text) {
+                notes.accept(text);
+            }
 
             @Override
             public void close() {}

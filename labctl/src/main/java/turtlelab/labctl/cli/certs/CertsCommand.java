@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LabCertificates;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl certs}. */
@@ -35,7 +36,7 @@ public final class CertsCommand {
             String done)
             throws InterruptedException {
         subjects.forEach(change);
-        certs.deliver();
+        LabProvider.of(certs.lab()).deliverCertificates();
         var out = options.session().streams().out();
         subjects.forEach(it -> out.println(it.name() + ": " + done));
         out.println("This affects new connections; `labctl restart NODE` closes existing ones.");

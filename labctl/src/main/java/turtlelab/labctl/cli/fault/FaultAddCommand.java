@@ -101,12 +101,14 @@ final class FaultAddCommand implements Callable<Integer> {
         var provider = LabProvider.of(options.existing());
         Fault fault;
         try {
-            fault = hidden ? provider.injectHidden(spec) : provider.inject(spec, force);
+            fault = hidden
+                    ? provider.faults().addHidden(spec)
+                    : provider.faults().add(spec, force);
         } catch (QuorumAtRiskException e) {
             if (!confirm(e.warning())) {
                 throw e;
             }
-            fault = provider.inject(spec, true);
+            fault = provider.faults().add(spec, true);
         }
         var streams = options.session().streams();
         streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : fault.describe(fault.since()));

@@ -53,7 +53,7 @@ final class FaultHealCommand implements Callable<Integer> {
         }
         List<Fault> healed;
         try (var progress = options.session().progress("`labctl fault heal --all` continues.")) {
-            healed = LabProvider.of(lab, progress).heal(filter);
+            healed = LabProvider.of(lab, progress).faults().heal(filter);
         }
         var out = options.session().streams().out();
         healed.forEach(it -> out.printf("fault %d is healed: %s%n", it.id(), it.words()));

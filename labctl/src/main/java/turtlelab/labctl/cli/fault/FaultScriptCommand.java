@@ -8,7 +8,8 @@ import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.fault.schedule.FaultListener;
+import turtlelab.labctl.fault.event.FaultAnnouncer;
+import turtlelab.labctl.fault.event.LabPoller;
 import turtlelab.labctl.fault.schedule.ScriptRunner;
 import turtlelab.labctl.render.ExitCodes;
 
@@ -49,7 +50,7 @@ final class FaultScriptCommand implements Callable<Integer> {
         var lab = options.existing();
         streams.out().println(script.about().isEmpty() ? script.name() : script.about());
         try (var _ = CtrlCHandler.interruptsThisThread(() -> streams.err().println("labctl: interrupted; healing"));
-                var _ = new FaultListener(lab, streams.out()::println)) {
+                var _ = new LabPoller(() -> lab, new FaultAnnouncer(lab.time(), streams.out()::println))) {
             new ScriptRunner(lab, () -> {})
                     .run(
                             script,

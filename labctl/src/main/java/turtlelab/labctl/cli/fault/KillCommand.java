@@ -16,7 +16,7 @@ public final class KillCommand extends DaemonCommand {
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         boolean running = lab.process(node).isPresent();
-        LabProvider.of(lab).kill(node);
+        LabProvider.of(lab).node(node).kill();
         return running ? "killed" : "not running";
     }
 }

@@ -16,7 +16,7 @@ public final class PauseCommand extends DaemonCommand {
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         var before = lab.process(node);
-        LabProvider.of(lab).pause(node);
+        LabProvider.of(lab).node(node).pause();
         return before.map(it -> it.paused() ? "paused already" : "paused").orElse("not running");
     }
 }

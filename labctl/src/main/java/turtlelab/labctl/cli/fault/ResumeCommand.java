@@ -16,7 +16,7 @@ public final class ResumeCommand extends DaemonCommand {
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         var before = lab.process(node);
-        LabProvider.of(lab).resume(node);
+        LabProvider.of(lab).node(node).resume();
         return before.map(it -> it.paused() ? "resumed" : "was not paused").orElse("not running");
     }
 }

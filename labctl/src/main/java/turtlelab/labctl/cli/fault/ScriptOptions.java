@@ -13,7 +13,7 @@ import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /** The options for loading and running a fault script. */
 final class ScriptOptions {
@@ -80,7 +80,7 @@ final class ScriptOptions {
     }
 
     private RandomScript random(SupportedFaults supported) throws InterruptedException {
-        var voters = LabProvider.of(supported.lab()).examine().voters();
+        var voters = new ClusterProbe(supported.lab()).examine().voters();
         if (!voters.hasQuorum()) { // the script of a stopped lab can still be shown
             voters = Voters.of(supported.lab().spec().nodes().size(), 0);
         }

@@ -7,7 +7,7 @@ import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.IncidentStore;
@@ -58,7 +58,11 @@ record IncidentSelfCheck(LiveLab lab, IncidentLauncher launcher, StringBuilder t
         boolean interrupted = Thread.interrupted();
         new IncidentStore(lab.folder()).discard();
         var existing = lab.folder().recorded().map(lab::withSpec);
-        existing.ifPresent(it -> it.spec().nodes().forEach(node -> it.signal(node, Signal.KILL)));
+        if (existing.isPresent()) {
+            for (var node : existing.get().spec().nodes()) {
+                LabProvider.of(existing.get()).node(node).kill();
+            }
+        }
         var _ = launcher.host().run(List.of("down"), ""); // on failure the temporary lab cleans up
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.NodeSettings;
 import turtlelab.labctl.lab.SettingEdit;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.setting.SettingsFormatter;
 
@@ -89,7 +90,7 @@ public final class ConfigCommand implements Callable<Integer> {
         var edits = settings.readEdits().stream()
                 .filter(it -> flags.contains(it.flag()))
                 .toList();
-        settings.reset(edits);
+        LabProvider.of(settings.lab()).node(settings.node()).resetSettings(edits);
         for (var flag : flags) {
             boolean wasEdited = edits.stream().anyMatch(it -> it.flag().equals(flag));
             options.session()

@@ -12,7 +12,7 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /** {@code labctl exec}. */
 @CommandLine.Command(
@@ -40,7 +40,7 @@ public final class ExecCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var lab = options.existing();
         var node = NodeArguments.named(lab, name);
-        LabProvider.of(lab).requireOwnEndpoints();
+        new ClusterProbe(lab).requireOwnEndpoints();
         var command = ShellCommand.of(withoutDashes(args)).with(environment(lab, node));
         return lab.driver().shell(node).attach(command, options.session().streams());
     }

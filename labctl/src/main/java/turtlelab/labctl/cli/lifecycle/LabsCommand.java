@@ -22,7 +22,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.registry.LabDescriptor;
 import turtlelab.labctl.lab.registry.LabRegistry;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
@@ -111,7 +111,7 @@ public final class LabsCommand implements Callable<Integer> {
 
     /** Nodes that form other clusters are of no use to this one. */
     private static int countMainCluster(List<String> serving) throws InterruptedException {
-        return serving.size() - LabProvider.countOutsiders(serving, TIMEOUT);
+        return serving.size() - ClusterProbe.countOutsiders(serving, TIMEOUT);
     }
 
     private static TerminalTable table(List<Row> rows) {

@@ -1,8 +1,8 @@
 package turtlelab.labctl.cli.lifecycle;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,7 @@ import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RecoverySource;
-import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.RestartPlan;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -76,28 +76,14 @@ public final class RestartCommand extends NodeLifecycleCommand {
             new LabProvider(lab, progress, limit).recover(source(lab.spec(), nodes));
             return;
         }
-        new LabPreflight(lab).checkIdle(nodes); // never stop a node that could not start again
-        var wanted = binary.applyTo(set.withSettings(lab.spec(), nodes), nodes, session());
-        var provider = new LabProvider(lab, progress, limit);
-        provider.prepareRestart(nodes, it -> binary.applyTo(set.withSettings(it, nodes), nodes, session()), force);
-        SetOptions.warnings(wanted, session().environment()).forEach(progress::note);
-        var done = new ArrayList<NodeSpec>();
-        var before = lab.spec();
-        var batches = binary.isGiven()
-                ? provider.orderForRestart(nodes).stream().map(List::of).toList()
-                : List.of(nodes);
-        for (var batch : batches) {
-            done.addAll(batch);
-            var next = binary.applyTo(set.withSettings(before, done), done, session());
-            if (set.isGiven() || binary.isGiven()) {
-                lab.reconfigure(next);
-            }
-            provider.stop(batch);
-            provider.start(batch);
-        }
-        if (binary.isGiven()) {
-            provider.awaitClusterVersion();
-        }
+        SetOptions.warnings(change(lab.spec(), nodes), session().environment()).forEach(progress::note);
+        boolean changes = set.isGiven() || binary.isGiven();
+        var plan = new RestartPlan(changes ? Optional.of(this::change) : Optional.empty(), binary.isGiven(), force);
+        new LabProvider(lab, progress, limit).restart(nodes, plan);
+    }
+
+    private LabSpec change(LabSpec lab, List<NodeSpec> nodes) {
+        return binary.applyTo(set.withSettings(lab, nodes), nodes, session());
     }
 
     private RecoverySource source(LabSpec lab, List<NodeSpec> nodes) {

@@ -3,6 +3,7 @@ package turtlelab.labctl.cli.lifecycle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,6 +13,7 @@ import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.provider.StartOptions;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl start}. */
@@ -47,15 +49,9 @@ public final class StartCommand extends NodeLifecycleCommand {
 
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
-        var provider = new LabProvider(lab, progress, limit);
-        if (dataFrom != null) {
-            provider.swapData(nodes, session().folder().resolve(dataFrom));
-        }
-        if (forceNewCluster) {
-            provider.forceNewCluster(nodes);
-        } else {
-            provider.start(nodes);
-        }
+        var mode = forceNewCluster ? StartOptions.Mode.FORCE_NEW_CLUSTER : StartOptions.Mode.NORMAL;
+        var data = Optional.ofNullable(dataFrom).map(session().folder()::resolve);
+        new LabProvider(lab, progress, limit).start(nodes, new StartOptions(mode, data));
         print("endpoints: " + lab.endpoints());
     }
 }

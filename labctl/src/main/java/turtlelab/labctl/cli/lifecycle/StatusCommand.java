@@ -15,8 +15,8 @@ import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
-import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.slowmotion.RuleSwitch;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
@@ -50,7 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
         var lab = options.existing();
         var nodes = NodeArguments.named(lab, names);
         while (true) {
-            var status = LabProvider.of(lab).probe(nodes);
+            var status = new ClusterProbe(lab).probe(nodes);
             print(lab, status, nodes);
             if (!watch || options.session().streams().out().checkError()) {
                 boolean isHealthy = names.isEmpty() ? status.isHealthy() : status.areHealthy(nodes);

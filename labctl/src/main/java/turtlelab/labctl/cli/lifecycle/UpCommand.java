@@ -25,6 +25,7 @@ import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.ClientVariables;
@@ -123,11 +124,13 @@ public final class UpCommand implements Callable<Integer> {
                             .filter(it -> !it.hidden())
                             .forEach(it -> progress.note(it.describe(FaultStore.now()) + ": see `labctl fault heal`"));
             var provider = new LabProvider(lab, progress, timeout.limit(lab));
-            if (from != null) {
-                provider.restore(session.folder().resolve(from), bump);
+            var relayMode =
+                    Optional.ofNullable(relay).or(lab.faultDaemon()::relayMode).orElse(RelayMode.PEERS);
+            if (from == null) {
+                provider.create(relayMode);
+            } else {
+                provider.restore(session.folder().resolve(from), bump, relayMode);
             }
-            provider.create(
-                    Optional.ofNullable(relay).or(lab.faultDaemon()::relayMode).orElse(RelayMode.PEERS));
         }
         var status = awaitVerdict(lab, timeout.limit(lab));
 
@@ -169,9 +172,9 @@ public final class UpCommand implements Callable<Integer> {
     /** A full database is no failure of the start: the cluster has to run before space can be freed. */
     private static LabStatus awaitVerdict(LiveLab lab, Duration limit) throws InterruptedException {
         var provider = LabProvider.of(lab);
-        var status = provider.settle(limit);
+        var status = new ClusterProbe(lab).settle(limit);
         if (!status.isHealthy()) {
-            status = provider.examine();
+            status = new ClusterProbe(lab).examine();
         }
         boolean isSlowed = lab.faultDaemon().pace() != ClockSpeed.FULL && status.hasLeader();
         boolean isOnlyFull = status.memberNodes().stream().allMatch(NodeReport::isFull)

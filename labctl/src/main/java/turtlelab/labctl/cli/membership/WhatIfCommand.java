@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.quorum.QuorumCalculation;
@@ -83,9 +84,9 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private QuorumVerdict judge(LiveLab lab) throws InterruptedException {
         var provider = LabProvider.of(lab);
-        var status = provider.probe();
+        var status = new ClusterProbe(lab).probe();
         if (!status.voters().hasQuorum()) {
-            status = provider.examine(); // an election may be under way
+            status = new ClusterProbe(lab).examine(); // an election may be under way
         }
         if (status.members().isEmpty()) {
             throw LabException.unavailable(provider.diagnose(status).explain("no node lists the members"));

@@ -9,8 +9,8 @@ import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.tls.Tls;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.ClientVariables;
-import turtlelab.labctl.provider.LabProvider;
 
 /** The option that selects a cluster by the client URLs of some members. */
 public final class EndpointsOption {
@@ -25,7 +25,7 @@ public final class EndpointsOption {
     public List<String> orThoseOf(LabOptions lab) {
         if (urls.isEmpty()) {
             var found = lab.find();
-            found.ifPresent(it -> LabProvider.of(it).requireOwnEndpoints());
+            found.ifPresent(it -> new ClusterProbe(it).requireOwnEndpoints());
             return found.map(it -> List.of(it.endpoints().split(","))).orElse(List.of());
         }
         return urls.stream().map(OptionValues::url).toList();

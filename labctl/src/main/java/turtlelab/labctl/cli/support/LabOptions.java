@@ -22,6 +22,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabLocation;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.teach.command.CommandInterpreter;
 import turtlelab.labctl.teach.command.LabWorkspace;
@@ -112,7 +113,7 @@ public final class LabOptions {
         try {
             var heap = location().spec().heap();
             if (!heap.equals(lab.spec().heap())) {
-                lab.reconfigure(lab.spec().withHeap(heap));
+                LabProvider.of(lab).reconfigure(lab.spec().withHeap(heap));
                 progress.note("heap is %s from each node's next start".formatted(heap));
             }
         } catch (LabException e) {

@@ -5,7 +5,7 @@ import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /** A resolver of command-line names to the nodes of a lab. */
 public final class NodeArguments {
@@ -33,7 +33,7 @@ public final class NodeArguments {
     }
 
     private static NodeSpec leader(LiveLab lab) throws InterruptedException {
-        return LabProvider.of(lab)
+        return new ClusterProbe(lab)
                 .settle()
                 .leader()
                 .orElseThrow(

@@ -15,8 +15,8 @@ import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.ClientVariables;
-import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.tools.Tool;
 import turtlelab.labctl.tools.ToolVersion;
@@ -55,7 +55,7 @@ public final class EnvCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
-        LabProvider.of(lab).requireOwnEndpoints();
+        new ClusterProbe(lab).requireOwnEndpoints();
         var environment = options.session().environment();
         var variables = ClientVariables.of(lab);
         variables.keySet().removeIf(it -> !it.startsWith("ETCDCTL_"));

@@ -23,8 +23,8 @@ import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ErrorPrinter;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.Terminal;
@@ -122,7 +122,7 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
     /** Without a lab, a client would fall back to an address of this machine. */
     private static void checkLab(ParsedCommand command, Optional<LiveLab> lab) {
         if (lab.isPresent() && command.needsLab()) {
-            LabProvider.of(lab.get()).requireOwnEndpoints();
+            new ClusterProbe(lab.get()).requireOwnEndpoints();
         }
         if (lab.isEmpty() && command.needsLab()) {
             throw new RefusedLineException("there is no lab: start a lesson, or run `labctl up`");

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
-import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.ShopOrder;
 import turtlelab.labctl.teach.canary.ShopStore;
@@ -29,7 +29,7 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
     }
 
     static RepairCheck of(LiveLab lab, IncidentExercise exercise, OrderLog orderLog) throws InterruptedException {
-        var status = LabProvider.of(lab).settle();
+        var status = new ClusterProbe(lab).settle();
         var healthy = status.reports().stream()
                 .filter(NodeReport::isHealthy)
                 .map(NodeReport::node)

@@ -18,6 +18,8 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -51,7 +53,9 @@ final class FactCollector {
         var process = report.process();
         var status = report.status();
         if (report.health() == NodeHealth.STOPPED || (report.health() == NodeHealth.REMOVED && process.isEmpty())) {
-            put(LabFact.EXIT_ERROR.key(node.name()), LabProvider.of(lab).readExitError(node));
+            put(
+                    LabFact.EXIT_ERROR.key(node.name()),
+                    new ClusterProbe(lab).readExitError(node).map(ExitError::message));
         }
         if (report.knowsALeader() && !report.isHealthy()) {
             facts.put(LabFact.UNHEALTHY.key(node.name()), report.reason());

@@ -12,10 +12,10 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
-import turtlelab.labctl.provider.LabProvider;
 
 /**
  * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
@@ -42,7 +42,7 @@ record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
      * @param measures whether to time a write, if a condition needs that
      */
     ObservedLab observe(boolean measures) throws InterruptedException {
-        var probe = LabProvider.of(lab);
+        var probe = new ClusterProbe(lab);
         var status = probe.probeRoles();
         var collector = new FactCollector(lab, lesson);
         InParallel.forEach(status.reports(), collector::addNode);

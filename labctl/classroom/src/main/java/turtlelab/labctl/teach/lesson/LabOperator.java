@@ -13,10 +13,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.drivers.machine.UnitStartException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.PriceCache;
@@ -62,39 +59,14 @@ record LabOperator(LiveLab lab) {
     }
 
     private void change(LabOperation kind, NodeSpec node) throws InterruptedException {
-        var data = lab.placement(node).data();
-        var files = data.resolve("member").toString();
-        var copy = data.resolve("older").toString();
-        var shell = lab.driver().shell(node);
+        var operator = LabProvider.of(lab).node(node);
         switch (kind) {
-            case LAUNCH -> launch(node);
-            case KILL -> LabProvider.of(lab).kill(node);
-            case COPY_DISK -> {
-                shell.expect(ShellCommand.of("rm", "-rf", copy));
-                LabProvider.of(lab).pause(node);
-                try {
-                    shell.expect(ShellCommand.of("cp", "-Rp", files, copy));
-                } finally {
-                    LabProvider.of(lab).resume(node);
-                }
-            }
-            case ERASE_DISK -> {
-                LabProvider.of(lab).kill(node);
-                NodeData.of(lab, node).delete();
-            }
-            case RESTORE_DISK -> {
-                change(LabOperation.ERASE_DISK, node);
-                shell.expect(ShellCommand.of("mv", copy, files));
-            }
+            case LAUNCH -> operator.launch();
+            case KILL -> operator.kill();
+            case COPY_DISK -> operator.disk().copy();
+            case ERASE_DISK -> operator.disk().erase();
+            case RESTORE_DISK -> operator.disk().restoreCopy();
             default -> throw new IllegalArgumentException(kind + " changes no node");
-        }
-    }
-
-    private void launch(NodeSpec node) {
-        try {
-            lab.launch(node);
-        } catch (UnitStartException _) {
-            return; // systemd saw it exit at once, which the exercise may intend
         }
     }
 

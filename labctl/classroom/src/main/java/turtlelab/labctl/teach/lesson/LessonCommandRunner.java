@@ -20,7 +20,7 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.command.AllowList;
 import turtlelab.labctl.teach.command.CommandProfile;
@@ -90,7 +90,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
                 .check(args, input, isReal ? Map.of("ETCDCTL_API", "3") : Map.of());
         var command = allowed.command();
         if (command.needsLab()) {
-            LabProvider.of(lab()).requireOwnEndpoints();
+            new ClusterProbe(lab()).requireOwnEndpoints();
         }
         if (programs.target().onMachines()
                 && (command.has(CommandTrait.DESTROYS_MACHINES)

@@ -15,6 +15,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
@@ -190,7 +191,8 @@ public final class LessonController {
             if (machines.isPresent() && store.target().onMachines()) {
                 resetMachines(machines.get());
                 var original = host.described().withNodes(machines.get().spec().nodes());
-                LabProvider.of(host.live(original)).provision();
+                var lab = host.live(original);
+                LabProvider.of(lab).provision(_ -> BootstrapConfig.newCluster(original, lab.driver()));
             } else {
                 down();
             }

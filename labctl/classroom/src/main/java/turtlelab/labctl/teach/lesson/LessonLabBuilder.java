@@ -180,7 +180,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         }
         if (!(lab.driver() instanceof MachineDriver)) {
             lab.folder().markShortLived();
-            lab.create(nodes, host::showProgress);
+
             lab.faultDaemon().setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
         }
         var history = runner.checker().store().history().read();
@@ -194,11 +194,12 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 .toList();
         InParallel.forEach(
                 nodes,
-                node -> lab.provision(
-                        node,
-                        initial.contains(node)
-                                ? BootstrapConfig.newCluster(lab.spec().withNodes(initial), lab.driver())
-                                : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
+                node -> LabProvider.of(lab)
+                        .node(node)
+                        .provision(
+                                initial.contains(node)
+                                        ? BootstrapConfig.newCluster(lab.spec().withNodes(initial), lab.driver())
+                                        : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
     }
 
     private static Map<String, String> flags(LessonSetup lessonSetup, int index) {

@@ -15,11 +15,14 @@ import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 
 /** The membership changes of a lab's nodes, through one member of the running cluster. */
-record MemberEditor(LiveLab lab, NodeClient client) {
+record MemberEditor(LiveLab lab, NodeClient client, Duration retryTimeout) {
+    MemberEditor(LiveLab lab, NodeClient client) {
+        this(lab, client, RetryLoop.TIMEOUT);
+    }
 
     RemoteMember add(NodeSpec node, boolean learner) throws InterruptedException {
         try {
-            return changer(RetryLoop.TIMEOUT)
+            return changer(retryTimeout)
                     .add(List.of(lab.urls(node).peer()), learner)
                     .member();
         } catch (IOException | GatewayException e) {
@@ -29,7 +32,7 @@ record MemberEditor(LiveLab lab, NodeClient client) {
 
     void remove(RemoteMember member) throws InterruptedException {
         try {
-            var _ = changer(RetryLoop.TIMEOUT).remove(member.id());
+            var _ = changer(retryTimeout).remove(member.id());
         } catch (IOException | GatewayException e) {
             throw new LabException(LabException.Kind.UNAVAILABLE, client.explain(e), e);
         }

@@ -1,6 +1,7 @@
 package turtlelab.labctl.lab.action;
 
 import java.util.List;
+import java.util.function.Function;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
@@ -17,7 +18,15 @@ public final class ProvisionAction {
     private final LiveLab lab;
     private final ProgressReporter progress;
 
-    public ProvisionAction(LiveLab lab, ProgressReporter progress) {
+    private final Function<NodeSpec, BootstrapConfig> bootstrap;
+
+    /** Creates the action for nodes that bootstrap one cluster together. */
+    ProvisionAction(LiveLab lab, ProgressReporter progress) {
+        this(lab, progress, _ -> BootstrapConfig.newCluster(lab.spec(), lab.driver()));
+    }
+
+    public ProvisionAction(LiveLab lab, ProgressReporter progress, Function<NodeSpec, BootstrapConfig> bootstrap) {
+        this.bootstrap = bootstrap;
         this.lab = lab;
         this.progress = progress;
     }
@@ -83,7 +92,7 @@ public final class ProvisionAction {
 
     private void provision(NodeSpec node) {
         lab.engine().install(node, progress);
-        lab.provision(node, BootstrapConfig.newCluster(lab.spec(), lab.driver()));
+        lab.provision(node, bootstrap.apply(node));
         progress.stage(node.name(), "provisioned");
     }
 }

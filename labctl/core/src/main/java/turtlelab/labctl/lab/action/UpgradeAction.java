@@ -17,12 +17,12 @@ import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.EtcdFeature;
 
 /**
- * The steps around a restart of etcd that may change its version: the checks before any node stops, turning v2 off on
- * the way to 3.6, and the wait for the new cluster version.
+ * The preparation of a restart of etcd that may change its version: the checks before any node stops, and turning v2
+ * off on the way to 3.6.
  *
  * @param force whether a change that etcd cannot take is only warned of
  */
-public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration timeout, boolean force) {
+record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration timeout, boolean force) {
     private static final String NOTHING_STOPPED = "Nothing was stopped";
 
     /**
@@ -31,7 +31,7 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
      * @param change gives the lab its new programs and settings
      * @throws LabException if the nodes could not run afterwards
      */
-    public void prepare(List<NodeSpec> nodes, UnaryOperator<LabSpec> change) throws InterruptedException {
+    void prepare(List<NodeSpec> nodes, UnaryOperator<LabSpec> change) throws InterruptedException {
         if (lab.spec().engine() != Engine.ETCD) {
             return;
         }
@@ -119,17 +119,12 @@ public record UpgradeAction(LiveLab lab, ProgressReporter progress, Duration tim
     }
 
     /** The order of a rolling restart: nodes that are down first, so that the quorum holds, and the leader last. */
-    public List<NodeSpec> order(List<NodeSpec> nodes) throws InterruptedException {
+    List<NodeSpec> order(List<NodeSpec> nodes) throws InterruptedException {
         return new ClusterProbe(lab)
                 .probeRoles().reports().stream()
                         .filter(it -> nodes.contains(it.node()))
                         .sorted(Comparator.comparing(NodeReport::knowsALeader).thenComparing(NodeReport::isLeader))
                         .map(NodeReport::node)
                         .toList();
-    }
-
-    /** Waits for the cluster version, if the last node has got its new program. */
-    public void finish() throws InterruptedException {
-        new ClusterVersion(lab, progress).awaitAgreement();
     }
 }

@@ -13,11 +13,13 @@ import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.client.HealthProblem;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.preflight.PortCheck;
 
 /** The one way to find out the state of a lab's cluster. It asks all nodes concurrently. */
 public record ClusterProbe(LiveLab lab) {
@@ -157,6 +159,21 @@ public record ClusterProbe(LiveLab lab) {
         });
         return ClusterSplit.countOutsiders(
                 nodes.stream().flatMap(Optional::stream).toList());
+    }
+
+    /**
+     * Throws a {@link LabException} if another program answers at an endpoint on this host. It must precede every use
+     * of the lab's endpoints that does not go through a snapshot.
+     */
+    public void requireOwnEndpoints() {
+        for (var node : lab.spec().nodes()) {
+            if (lab.hasLocalFiles(node) && EndpointOwner.of(lab, node) instanceof EndpointOwner.Foreign(var address)) {
+                var port = new PortCheck(node.name(), address.getHostString(), address.getPort()).check("");
+                throw LabException.refused(
+                        "nothing was sent, since another program answers at an address of this lab:%n  %s%nfix: %s"
+                                .formatted(port.what(), port.fix().isEmpty() ? "free it" : port.fix()));
+            }
+        }
     }
 
     private LabStatus compare(List<NodeReport> reports) throws InterruptedException {

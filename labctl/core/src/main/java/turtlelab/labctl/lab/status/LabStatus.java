@@ -56,6 +56,13 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
                 && areHealthy(reports.stream().map(NodeReport::node).toList());
     }
 
+    /** Whether there is one cluster, in which a majority of the voters is healthy. */
+    public boolean hasHealthyQuorum() {
+        long healthy =
+                members.stream().filter(it -> it.isVoter() && it.isHealthy()).count();
+        return split.isEmpty() && healthy >= voters().quorum();
+    }
+
     /** Whether there is one cluster, and those of these nodes that are its members are healthy. */
     public boolean areHealthy(List<NodeSpec> nodes) {
         var chosen =

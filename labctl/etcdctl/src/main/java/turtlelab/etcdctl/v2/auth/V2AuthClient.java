@@ -1,7 +1,7 @@
 package turtlelab.etcdctl.v2.auth;
 
+import turtlelab.common.base.LightJson;
 import turtlelab.etcdctl.flag.CtlException;
-import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.http.V2HttpRequest;
 import turtlelab.etcdctl.http.V2Reply;
 import turtlelab.etcdctl.v2.client.V2Invocation;

@@ -4,10 +4,10 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.common.base.LightJson;
 import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.ParsedFlags;
-import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 
 /** {@code role add|get|list|remove|grant|revoke}. */

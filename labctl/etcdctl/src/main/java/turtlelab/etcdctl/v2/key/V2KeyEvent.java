@@ -1,8 +1,8 @@
 package turtlelab.etcdctl.v2.key;
 
 import java.util.Optional;
+import turtlelab.common.base.LightJson;
 import turtlelab.common.text.GoText;
-import turtlelab.etcdctl.http.LightJson;
 
 /**
  * The result of a v2 key request.

@@ -2,8 +2,8 @@ package turtlelab.etcdctl.v2.key;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import turtlelab.common.base.LightJson;
 import turtlelab.common.text.GoText;
-import turtlelab.etcdctl.http.LightJson;
 
 /**
  * A key or directory of the v2 store.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.common.base.LightJson;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
@@ -13,7 +14,6 @@ import turtlelab.etcdctl.display.SnapshotStatus;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.FlagSpec;
 import turtlelab.etcdctl.flag.ParsedFlags;
-import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.v3.CtlErrors;
 
 /** {@code snapshot save|status|restore}. The last two run {@code turtled snapshot}. */

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.ClusterSplit;
-import turtlelab.labctl.provider.LabProvider;
 
 /** The names that tell separate clusters apart in the view, even if they share an ID. */
 final class ClusterLabels {
@@ -24,7 +24,7 @@ final class ClusterLabels {
             return false;
         }
         var before = split.map(ClusterSplit::cause);
-        var now = LabProvider.of(lab).probeRoles().split();
+        var now = new ClusterProbe(lab).probeRoles().split();
         split = now;
         boolean hasChanged = !before.equals(now.map(ClusterSplit::cause));
         if (now.isPresent() && hasChanged) {

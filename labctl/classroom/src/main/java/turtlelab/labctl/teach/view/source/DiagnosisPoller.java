@@ -14,6 +14,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.Cause;
 import turtlelab.labctl.lab.diagnosis.Finding;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.HashComparison;
 import turtlelab.labctl.provider.LabProvider;
 
@@ -38,8 +39,10 @@ final class DiagnosisPoller {
         boolean isSuspect = isSuspect(nodes.values())
                 && lab.folder().creationTime().isEmpty()
                 && lab.faultDaemon().pace() == ClockSpeed.FULL
-                && provider.activeFaults().isEmpty();
-        show(isSuspect && wasSuspect ? provider.diagnose(provider.probeRoles()) : LabDiagnosis.NONE, nodes);
+                && provider.faults().active().isEmpty();
+        show(
+                isSuspect && wasSuspect ? provider.diagnose(new ClusterProbe(lab).probeRoles()) : LabDiagnosis.NONE,
+                nodes);
         boolean isNew = isSuspect && !wasSuspect;
         wasSuspect = isSuspect;
         return isNew ? INTERVAL : ChangeWaiter.RESYNC_INTERVAL;

@@ -11,6 +11,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.client.AllKeysWatch;
 import turtlelab.common.client.GatewayException;
 import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.fault.event.PollerGroup;
 
 /**
  * A watch on all keys at a healthy node. When keys change faster than a user can read, it cancels

@@ -11,6 +11,7 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.common.base.Clock;
+import turtlelab.labctl.fault.event.PollerGroup;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A monitor that feeds a journal from a lab directory, where labs may be created and destroyed. */
@@ -61,7 +62,8 @@ public final class LabMonitor implements AutoCloseable {
         pollers = new PollerGroup(time);
         pollers.addOnChange("lab", changes.setup(), MIN_INTERVAL, this::poll);
         pollers.add("files", this::scan);
-        extraSources.forEach(source -> pollers.add(afterFirstPoll(source), journal::publish));
+        extraSources.forEach(source ->
+                pollers.addStream("source", () -> afterFirstPoll(source).follow(journal::publish)));
     }
 
     /** An earlier event would make the view report that there is no lab. */

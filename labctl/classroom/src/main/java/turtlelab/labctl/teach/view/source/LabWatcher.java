@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -15,14 +14,20 @@ import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.fault.event.FaultEvent;
+import turtlelab.labctl.fault.event.LabListener;
+import turtlelab.labctl.fault.event.LabPoller;
+import turtlelab.labctl.fault.event.NodeListener;
+import turtlelab.labctl.fault.event.PollerGroup;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.slowmotion.RaftEventSources;
 import turtlelab.labctl.slowmotion.RuleSwitch;
 
 /** The set of sources for one lab, from its creation until it is destroyed. */
-final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
+final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.NodeObserver {
     private static final Duration FAULTS_INTERVAL = Duration.ofMillis(150);
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(400);
     private static final Duration KEEPALIVE_INTERVAL = Duration.ofSeconds(1);
@@ -37,6 +42,8 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
     private final PollerGroup always;
     private final PollerGroup forReaders;
     private final KeyWatcher keys;
+    private final LabPoller poller;
+    private final ChangeWaiter faultWaiter;
     private final ClusterLabels clusters;
     private volatile LiveLab lab;
     private boolean followsMessages;
@@ -51,10 +58,15 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
         clusters = new ClusterLabels(journal::publish);
         forReaders = new PollerGroup(lab.time());
         always = new PollerGroup(lab.time());
-        follow(lab); // before any other source publishes
-        always.add(RaftEventSources.clock(this::lab, changes.setup()), journal::publish);
-        always.add(RaftEventSources.nodes(this::lab, changes.setup(), this), this::onEvent);
-        always.addOnChange("faults", changes.setup(), FAULTS_INTERVAL, this::readFaults);
+        publishLab(lab); // before any source publishes
+        faultWaiter = new ChangeWaiter(changes.setup(), lab.time());
+        poller = new LabPoller(this::lab, this);
+        tick();
+        var clock = RaftEventSources.clock(this::lab, changes.setup());
+        always.addStream("clock", () -> clock.follow(journal::publish));
+        var inspectors = RaftEventSources.nodes(this::lab, changes.setup(), this);
+        always.addStream("inspectors", () -> inspectors.follow(this::onEvent));
+        always.addOnChange("fault-list", changes.setup(), FAULTS_INTERVAL, this::publishFaults);
         always.addOnChange("members", changes.any(), MEMBERS_INTERVAL, this::pollMembers);
         always.addOnChange("split", changes.any(), SPLIT_INTERVAL, this::checkSplit);
         var diagnosis = new DiagnosisPoller(journal::publish);
@@ -73,19 +85,21 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
 
     /** Adjusts the sources to the current lab. */
     void follow(LiveLab now) {
+
         lab = now;
-        var current = namesIn(now);
-        for (var name : List.copyOf(nodes.keySet())) {
-            if (!current.contains(name)) {
-                Objects.requireNonNull(nodes.remove(name)).close();
-            }
-        }
+        poller.pollLab();
+        nodes.keySet().retainAll(namesIn(now));
         publishLab(now);
-        var shared = new NodeWatcher.Shared(this::lab, names, clusters, changes, () -> isRead, this::publish);
-        for (var node : now.spec().nodes()) {
-            nodes.computeIfAbsent(node.name(), _ -> new NodeWatcher(shared, node));
-        }
         tick();
+    }
+
+    @Override
+    public Optional<NodeListener> listenTo(NodeSpec node) {
+        publishLab(lab); // before the events of a new node
+        var watcher = new NodeWatcher(
+                new NodeWatcher.Shared(this::lab, names, clusters, changes, () -> isRead, this::publish), node);
+        nodes.put(node.name(), watcher);
+        return Optional.of(watcher);
     }
 
     /** Does the work that depends on passing time, and on whether the journal has readers. It contacts no node. */
@@ -118,7 +132,8 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
         if (!needsMessages) {
             forReaders.close();
         } else if (!followsMessages) {
-            forReaders.add(RaftEventSources.messages(this::lab), this::onEvent);
+            var messages = RaftEventSources.messages(this::lab);
+            forReaders.addStream("messages", () -> messages.follow(this::onEvent));
         }
         followsMessages = needsMessages;
     }
@@ -182,11 +197,22 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
         }
     }
 
-    private Duration readFaults() {
-        var faults = LabProvider.of(lab).activeFaults();
+    /** The page shows the list of {@code labctl fault list}, which also changes when a user starts a killed node. */
+    private Duration publishFaults() {
+        var faults = LabProvider.of(lab).faults().active();
         journal.publish(
                 new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
         return ChangeWaiter.RESYNC_INTERVAL;
+    }
+
+    @Override
+    public void awaitFaultPoll() throws InterruptedException {
+        faultWaiter.await(FAULTS_INTERVAL, ChangeWaiter.RESYNC_INTERVAL);
+    }
+
+    @Override
+    public void onFault(FaultEvent event) {
+        changes.signalSetup();
     }
 
     private static LabEvent.Fault fault(Fault fault) {
@@ -224,9 +250,8 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
         var source = view.leader().or(() -> furthest);
         var members = new ArrayList<LabEvent.Member>();
         if (source.isPresent()) {
-            LabProvider.of(lab)
-                    .fetchMembers(lab.spec().node(source.get()))
-                    .forEach((it, node) -> members.add(member(it, node)));
+            LabMembership.fetch(lab, lab.spec().node(source.get()))
+                    .ifPresent(list -> list.members().forEach(it -> members.add(member(it, list.nodeOf(it)))));
         }
         if (!members.isEmpty()) {
             publishMembers(source.orElseThrow(), members);
@@ -259,6 +284,6 @@ final class LabWatcher implements AutoCloseable, RaftEventSources.NodeObserver {
         forReaders.close();
         keys.close();
         always.close();
-        nodes.values().forEach(NodeWatcher::close);
+        poller.close();
     }
 }

@@ -10,18 +10,21 @@ import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.client.NodeStatus;
+import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.lab.EndpointOwner;
+import turtlelab.labctl.fault.event.NodeListener;
+import turtlelab.labctl.fault.event.PollerGroup;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.ExitError;
 
 /**
- * The pollers for one node. They run after a change, and regularly only for a node that reports none, such as etcd.
- * They never request {@code /health}: that is a quorum read, and in etcd a log entry, so the view would show its own
- * traffic.
+ * The view's listener and pollers for one node. Polls run after a change, and regularly only for a node that reports
+ * none, such as etcd. They never request {@code /health}: that is a quorum read, and in etcd a log entry, so the view
+ * would show its own traffic.
  */
-final class NodeWatcher implements AutoCloseable {
+final class NodeWatcher implements NodeListener.WithStatus {
     private static final Duration FAST_POLL = Duration.ofMillis(140);
     private static final Duration IDLE_POLL = Duration.ofMillis(500);
     private static final Duration SLOW_POLL = Duration.ofMillis(900);
@@ -36,6 +39,8 @@ final class NodeWatcher implements AutoCloseable {
     private final NodeHealthTracker health;
     private final PollerGroup pollers;
     private final MetricsPoller metrics;
+    private final ChangeWaiter statusWaiter;
+    private final ChangeWaiter processWaiter;
     private final Consumer<List<LabEvent>> listener;
     private Optional<String> exitError = Optional.empty();
 
@@ -67,15 +72,8 @@ final class NodeWatcher implements AutoCloseable {
         health = new NodeHealthTracker(node.name(), lab.get().time(), listener);
         metrics = new MetricsPoller(shared, node, health);
         pollers = new PollerGroup(lab.get().time());
-        var waiter = new ChangeWaiter(changes.any(), lab.get().time());
-        pollers.add("status", () -> {
-            pollStatus();
-            waiter.await(health.hasInspector() ? SLOW_POLL : FAST_POLL, statusInterval());
-            return Duration.ZERO;
-        });
-        // Finding a process in a container or on a machine is expensive.
-        var processPoll = lab.get().driver().hasInstalledDaemon() ? SLOW_POLL : FAST_POLL;
-        pollers.addOnChange("process", changes.setup(), processPoll, this::findProcess);
+        statusWaiter = new ChangeWaiter(changes.any(), lab.get().time());
+        processWaiter = new ChangeWaiter(changes.setup(), lab.get().time());
         pollers.addOnChange("metrics", changes.any(), MetricsPoller.INTERVAL, metrics::sample);
         pollers.add("failures", metrics::awaitFailures);
         pollers.addOnChange("exit", changes.setup(), RARE_POLL, this::announceExitError);
@@ -90,10 +88,19 @@ final class NodeWatcher implements AutoCloseable {
         return health;
     }
 
-    private void pollStatus() {
+    @Override
+    public void awaitStatusPoll() throws InterruptedException {
+        statusWaiter.await(health.hasInspector() ? SLOW_POLL : FAST_POLL, statusInterval());
+    }
+
+    @Override
+    public void onStatusRequest() {
         health.onRequest();
-        var status = lab.get().client(node).status().toOptional();
-        status.ifPresentOrElse(this::onStatus, health::onNoResponse);
+    }
+
+    @Override
+    public void onStatus(Optional<NodeStatus> status) {
+        status.ifPresentOrElse(this::publish, health::onNoResponse);
         if (status.isEmpty() != hasFailed) { // its process has probably ended or started
             hasFailed = status.isEmpty();
             changes.signalSetup();
@@ -107,7 +114,7 @@ final class NodeWatcher implements AutoCloseable {
         return isRead.getAsBoolean() && !health.isAbsent() ? IDLE_POLL : RARE_POLL;
     }
 
-    private void onStatus(NodeStatus status) {
+    private void publish(NodeStatus status) {
         names.put(status.memberId(), node.name());
         clusters.label(node.name(), status).ifPresent(it -> listener.accept(List.of(it)));
         var leader = status.isLeader()
@@ -118,7 +125,9 @@ final class NodeWatcher implements AutoCloseable {
 
     private Duration announceExitError() {
         try {
-            var error = health.isStopped() ? LabProvider.of(lab.get()).readExitError(node) : Optional.<String>empty();
+            var error = health.isStopped()
+                    ? new ClusterProbe(lab.get()).readExitError(node).map(ExitError::message)
+                    : Optional.<String>empty();
             if (error.isPresent() && !error.equals(exitError)) {
                 var text = "%s exited with an error: %s".formatted(node.name(), error.get());
                 listener.accept(List.of(new LabEvent.Moment(LabEvent.Topic.NOTE, Optional.of(node.name()), text)));
@@ -130,14 +139,22 @@ final class NodeWatcher implements AutoCloseable {
         return ChangeWaiter.RESYNC_INTERVAL;
     }
 
-    private Duration findProcess() {
+    /** Finding a process in a container or on a machine is expensive. */
+    @Override
+    public void awaitProcessPoll() throws InterruptedException {
+        processWaiter.await(
+                lab.get().driver().hasInstalledDaemon() ? SLOW_POLL : FAST_POLL,
+                health.hasInspector() ? ChangeWaiter.RESYNC_INTERVAL : RARE_POLL);
+    }
 
-        try {
-            health.onProcess(EndpointOwner.of(lab.get(), node).process());
-        } catch (LabException _) {
-            health.onMachineLost();
-        }
-        return health.hasInspector() ? ChangeWaiter.RESYNC_INTERVAL : RARE_POLL;
+    @Override
+    public void onProcess(Optional<NodeProcess> process) {
+        health.onProcess(process);
+    }
+
+    @Override
+    public void onMachineLost() {
+        health.onMachineLost();
     }
 
     @Override

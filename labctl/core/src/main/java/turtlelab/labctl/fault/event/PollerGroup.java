@@ -1,12 +1,9 @@
-package turtlelab.labctl.teach.view.source;
+package turtlelab.labctl.fault.event;
 
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import turtlelab.classroom.event.LabEvent;
-import turtlelab.classroom.event.LabEventSource;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.base.Clock;
@@ -17,7 +14,7 @@ import turtlelab.drivers.exec.LabException;
  * A group of polling threads that are stopped together. They are platform threads, because waking a virtual one also
  * wakes its scheduler's threads, and wakeups are most of an idle view's cost.
  */
-final class PollerGroup implements AutoCloseable {
+public final class PollerGroup implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
@@ -25,17 +22,22 @@ final class PollerGroup implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     /** A task that is run repeatedly. */
-    interface Poller {
+    public interface Poller {
         /** Polls once; returns the delay before the next poll. */
         Duration poll() throws InterruptedException;
     }
 
-    PollerGroup(Clock time) {
+    /** A task that may block for long. */
+    public interface Task {
+        void run() throws InterruptedException;
+    }
+
+    public PollerGroup(Clock time) {
         this.time = time;
     }
 
-    void add(String name, Poller poller) {
-        threads.add(Thread.ofPlatform().daemon().name("view-" + name).start(() -> repeat(poller)));
+    public void add(String name, Poller poller) {
+        threads.add(Thread.ofPlatform().daemon().name("poll-" + name).start(() -> repeat(poller)));
     }
 
     /**
@@ -43,7 +45,7 @@ final class PollerGroup implements AutoCloseable {
      *
      * @param shortest the least delay between two polls
      */
-    void addOnChange(String name, ChangeSignal changes, Duration shortest, Poller poller) {
+    public void addOnChange(String name, ChangeSignal changes, Duration shortest, Poller poller) {
         var waiter = new ChangeWaiter(changes, time);
         add(name, () -> {
             waiter.await(shortest, poller.poll());
@@ -51,10 +53,10 @@ final class PollerGroup implements AutoCloseable {
         });
     }
 
-    /** Adds a source, which is restarted whenever it returns. */
-    void add(LabEventSource source, Consumer<LabEvent> listener) {
-        add("source", () -> {
-            source.follow(listener);
+    /** Adds a task that follows a stream, and is run again whenever it returns. */
+    public void addStream(String name, Task task) {
+        add(name, () -> {
+            task.run();
             return RETRY_DELAY;
         });
     }
@@ -76,7 +78,7 @@ final class PollerGroup implements AutoCloseable {
             DebugLog.trace("a poll failed, perhaps because the lab changed", e);
             return RETRY_DELAY;
         } catch (RuntimeException e) {
-            DebugLog.recordFailure("a poll of the view failed", e);
+            DebugLog.recordFailure("a poll of the lab failed", e);
             return RETRY_DELAY;
         }
     }

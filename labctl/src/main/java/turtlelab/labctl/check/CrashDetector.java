@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import turtlelab.labctl.fault.event.ProcessEvent;
 import turtlelab.labctl.lab.LogCursor;
 
-/** A reader of the new lines in the log of a node of either engine. */
-final class NodeLogReader {
+/** A reader of the log of a node of either engine, which tells crashes from exits that something asked for. */
+final class CrashDetector {
 
     private static final Pattern PANIC = Pattern.compile(
             "^panic: |^fatal error: |panic serving|\"level\":\"panic\"|^Exception in thread|internal error");
@@ -20,13 +21,28 @@ final class NodeLogReader {
     private LogCursor cursor;
 
     /** Skips what the log has now. */
-    NodeLogReader(Supplier<List<String>> tail) {
+    CrashDetector(Supplier<List<String>> tail) {
         this.tail = tail;
         this.cursor = LogCursor.after(tail.get());
     }
 
+    /** The lines that show why the node has exited, if it has crashed. A panic is a crash under any fault. */
+    Optional<List<String>> findCrash(ProcessEvent.Explanation explanation) {
+        var part = next();
+        boolean isExcused = switch (explanation) {
+            case FAULT, UNOBSERVABLE -> true;
+            case HEALING, NONE -> part.showsOrderlyStop();
+        };
+        return part.panic().or(() -> isExcused ? Optional.empty() : Optional.of(part.end()));
+    }
+
+    /** A panic that did not end the process, or ended one that no poll saw. */
+    Optional<List<String>> findPanic() {
+        return next().panic();
+    }
+
     /** The lines of a part of the log. */
-    record Part(List<String> lines) {
+    private record Part(List<String> lines) {
 
         /** The first lines of a panic or an internal error. */
         Optional<List<String>> panic() {
@@ -45,7 +61,7 @@ final class NodeLogReader {
     }
 
     /** The lines since the previous call, as far as the tail reaches. */
-    Part next() {
+    private Part next() {
         var lines = tail.get();
         var part = new Part(cursor.newLines(lines));
         if (!lines.isEmpty()) {

@@ -1,4 +1,4 @@
-package turtlelab.etcdctl.http;
+package turtlelab.common.base;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
