@@ -53,7 +53,7 @@
     <it.excludedTags>${test.long}</it.excludedTags>
     <test.agent/>
     <pitest.classes>none</pitest.classes>
-    <pitest.tests>turtlelab.*Test</pitest.tests>
+    <pitest.tests>none</pitest.tests>
     <test.names/>
     <it.names/>
     <test.names.none>true</test.names.none>

@@ -15,6 +15,7 @@
 
   <properties>
     <pitest.classes>turtlelab.checker.check.*,turtlelab.checker.result.*</pitest.classes>
+    <pitest.tests>turtlelab.checker.check.*Test,turtlelab.checker.report.*Test</pitest.tests>
   </properties>
 
   <dependencies>

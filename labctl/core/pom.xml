@@ -15,6 +15,7 @@
 
   <properties>
     <pitest.classes>*.lab.action.*,*.lab.status.*,*.lab.diagnosis.*,*.FaultInjector,*.FaultPreflight</pitest.classes>
+    <pitest.tests>turtlelab.labctl.*Test</pitest.tests>
   </properties>
 
   <dependencies>

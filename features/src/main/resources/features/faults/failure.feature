@@ -55,3 +55,11 @@ Feature: Node failures
       When turtle3 is removed, added again and started as a new member
       Then within 20 seconds every turtle is healthy
       And within 10 seconds everything that Ada put is readable at turtle3
+
+    Scenario: labctl replace takes those steps by itself
+      Given a healthy lab of 3 turtles
+      And Ada has put 50 keys
+      And turtle3 has lost its disk
+      When labctl replaces turtle3
+      Then the cluster has 3 voting members
+      And within 10 seconds everything that Ada put is readable at turtle3

@@ -17,6 +17,12 @@ Feature: Health checks
       Then within 10 seconds turtle1 is healthy
       And within 10 seconds turtle3 is healthy
       And within 10 seconds the health check reports "cluster is degraded"
+      And within 10 seconds labctl status advises "labctl fault heal --all"
+
+    Scenario: labctl status tells how to bring a stopped turtle back
+      Given a healthy lab of 3 turtles
+      When turtle2 is stopped
+      Then within 10 seconds labctl status advises "labctl up"
 
   Rule: Without a quorum no member reports itself healthy
 

@@ -34,6 +34,13 @@ Feature: A cluster grows by adding members
       Then within 20 seconds every turtle is healthy
       And within 10 seconds Ada reads "one" = "uno" at turtle2
 
+    Scenario: labctl add takes those steps by itself
+      Given a healthy lab of 1 turtle
+      And Ada has put "one" = "uno"
+      When labctl adds turtle2
+      Then the cluster has 2 voting members
+      And within 10 seconds Ada reads "one" = "uno" at turtle2
+
   Rule: A cluster of five tolerates any two failures
 
     Scenario Outline: <one> and <other> are killed

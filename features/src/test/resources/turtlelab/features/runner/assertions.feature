@@ -63,6 +63,17 @@ Rule: One node is enough
     * Bob deletes "k"
     * within 100 ms everything that Ada put is readable at every turtle
 
+  Scenario: A put whose value has changed
+    * Ada puts "k" = "v"
+    * within 9 seconds everything that Ada put is readable at every turtle
+    * Bob puts "k" = "w"
+    * within 100 ms everything that Ada put is readable at every turtle
+
+  Scenario: Other advice
+    * turtle1 is stopped
+    * within 9 seconds labctl status advises "labctl up"
+    * within 100 ms labctl status advises "labctl replace turtle1"
+
   Scenario: A client without puts
     * Ada puts "k" = "v"
     * within 9 seconds everything that Ada put is readable at turtle1

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.EtcdVersion;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.TestNetwork;
+import turtlelab.drivers.exec.LocalShell;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -30,7 +32,7 @@ class EtcdBinaryIT {
     private EtcdBinary etcd(String version) throws IOException {
         var file = Files.writeString(folder.resolve(version), "#!/bin/sh\necho etcd Version: " + version + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
-        return EtcdBinary.inspect(file);
+        return EtcdBinary.inspect(file, new LocalShell(TestTimeouts.ofSeconds(30)));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.DebugLog;
 
@@ -20,11 +21,15 @@ public final class DebugOutput {
 
     /** Turns the trace on for the rest of this process. */
     public static void enable(PrintStream err, Map<String, String> environment) {
+        DebugLog.setTraceSink(createPrinter(err, environment));
+    }
+
+    static Consumer<String> createPrinter(PrintStream err, Map<String, String> environment) {
         var redactor = SecretRedactor.knowing(environment);
         long start = Clock.SYSTEM.nanos();
-        DebugLog.setTraceSink(message -> {
+        return message -> {
             double seconds = Clock.SYSTEM.since(start).toMillis() / 1000.0;
             err.println(String.format(Locale.ROOT, "debug %7.3f %s", seconds, redactor.redact(message)));
-        });
+        };
     }
 }

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
@@ -30,18 +29,18 @@ public record EtcdBinary(Path path, EtcdVersion version) {
     /** Without it, etcd 3.4 exits at once on arm64. */
     private static final Map<String, String> ALLOW_ARM64 = Map.of("ETCD_UNSUPPORTED_ARCH", "arm64");
 
-    private static final Shell SHELL = new LocalShell(Duration.ofSeconds(30));
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Asks the program for its version.
      *
      * @throws LabException unless it is an etcd that labs support
      */
-    public static EtcdBinary inspect(Path path) {
+    public static EtcdBinary inspect(Path path, Shell shell) {
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
             throw LabException.invalid(path + " is not a program: name an etcd with --binary");
         }
-        var found = VERSION.matcher(run(SHELL, path.toString(), List.of()).out());
+        var found = VERSION.matcher(run(shell, path.toString(), List.of()).out());
         if (!found.find()) {
             throw LabException.invalid(path + " --version reports no etcd version: name an etcd with --binary");
         }
@@ -70,11 +69,6 @@ public record EtcdBinary(Path path, EtcdVersion version) {
      *
      * @throws LabException naming the first flag that it rejects
      */
-    public void checkFlags(Map<String, String> variables) {
-        checkFlags(variables, SHELL, path.toString());
-    }
-
-    /** The same with a copy of the program on a machine. */
     void checkFlags(Map<String, String> variables, Shell shell, String program) {
         var flags = variables.entrySet().stream()
                 .filter(it -> it.getKey().startsWith("ETCD_")

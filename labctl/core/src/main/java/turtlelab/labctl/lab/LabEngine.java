@@ -147,7 +147,7 @@ public record LabEngine(LiveLab live) {
             var variables = live.spec().settings().variables(node.name());
             checkV2(node, variables);
             if (platformOf(live.spec()).isHost()) { // otherwise its machine checks them, once it exists
-                etcd(node).ifPresent(it -> it.checkFlags(variables));
+                etcd(node).ifPresent(it -> checkOnHost(it, variables));
             }
         }
     }
@@ -191,8 +191,15 @@ public record LabEngine(LiveLab live) {
                     live.driver().shell(node),
                     installation(node).program().toString());
         } else {
-            etcd.checkFlags(variables);
+            checkOnHost(etcd, variables);
         }
+    }
+
+    private void checkOnHost(EtcdBinary etcd, Map<String, String> variables) {
+        etcd.checkFlags(
+                variables,
+                live.programs().shell(EtcdBinary.TIMEOUT),
+                etcd.path().toString());
     }
 
     private void checkV2(NodeSpec node, Map<String, String> variables) {

@@ -80,7 +80,11 @@ public final class LiveLab {
      *
      * @param login {@code USER:PASSWORD} for a cluster with authentication; may be empty
      */
-    public record HostContext(ProgramLocator programLocator, Clock time, String login) {
+    public record HostContext(ProgramLocator programLocator, Clock time, String login, SharedLoopback loopback) {
+        public HostContext(ProgramLocator programLocator, Clock time, String login) {
+            this(programLocator, time, login, SharedLoopback.ofThisMachine());
+        }
+
         public HostContext(ProgramLocator programLocator, Clock time) {
             this(programLocator, time, "");
         }

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.host.HostSystem;
@@ -16,6 +18,8 @@ import turtlelab.common.host.ProgramSearch;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.tools.Platform;
@@ -35,6 +39,7 @@ public final class ProgramLocator {
     private final Optional<Path> home;
     private final List<Path> path;
     private final Optional<ToolCache> cache;
+    private final Function<Duration, Shell> shells;
     private final Map<Path, EtcdBinary> inspected = new ConcurrentHashMap<>();
 
     /**
@@ -44,10 +49,17 @@ public final class ProgramLocator {
      * @param path the folders of {@code PATH}
      */
     public ProgramLocator(Optional<Path> home, List<Path> path) {
-        this(home, path, Optional.empty());
+        this(home, path, LocalShell::new);
     }
 
-    private ProgramLocator(Optional<Path> home, List<Path> path, Optional<ToolCache> cache) {
+    /** Looks in these places, and runs what it finds there in shells from this factory, which takes a timeout. */
+    public ProgramLocator(Optional<Path> home, List<Path> path, Function<Duration, Shell> shells) {
+        this(home, path, Optional.empty(), shells);
+    }
+
+    private ProgramLocator(
+            Optional<Path> home, List<Path> path, Optional<ToolCache> cache, Function<Duration, Shell> shells) {
+        this.shells = shells;
         this.cache = cache;
         this.home = home;
         this.path = List.copyOf(path);
@@ -60,7 +72,8 @@ public final class ProgramLocator {
     public static ProgramLocator ofThisMachine(Map<String, String> environment) {
         var path = ProgramSearch.of(environment).folders().stream();
         var beside = installation().map(it -> it.resolveSibling("turtled/bin")).stream();
-        return new ProgramLocator(home(), Stream.concat(path, beside).toList(), Optional.of(ToolCache.of(environment)));
+        return new ProgramLocator(
+                home(), Stream.concat(path, beside).toList(), Optional.of(ToolCache.of(environment)), LocalShell::new);
     }
 
     /** The folder {@code usr/lib/labctl}, if labctl runs from a package or an unpacked archive. */
@@ -205,7 +218,12 @@ public final class ProgramLocator {
 
     /** The version of this etcd, asked for only once. */
     public EtcdBinary inspect(Path program) {
-        return inspected.computeIfAbsent(program.normalize(), EtcdBinary::inspect);
+        return inspected.computeIfAbsent(program.normalize(), it -> EtcdBinary.inspect(it, shell(EtcdBinary.TIMEOUT)));
+    }
+
+    /** A shell for the engines' programs on this host. */
+    public Shell shell(Duration timeout) {
+        return shells.apply(timeout);
     }
 
     /**

@@ -10,7 +10,6 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
-import turtlelab.labctl.lab.SharedLoopback;
 
 /**
  * A finder of the lab in one location. An existing lab keeps the configuration that it was created
@@ -130,7 +129,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         var seat = session.seat();
         lab = seat.isPresent() ? seat.get().applyTo(lab) : lab;
         var network = variables().get("LAB_NET");
-        return SharedLoopback.ofThisMachine().applyTo(network == null ? lab : onNetwork(lab, network));
+        return session.context().loopback().applyTo(network == null ? lab : onNetwork(lab, network));
     }
 
     /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */

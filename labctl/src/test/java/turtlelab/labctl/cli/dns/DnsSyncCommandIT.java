@@ -20,6 +20,7 @@ import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsFaults;
 import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
+import turtlelab.labctl.fixture.FakeLabCluster;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -39,11 +40,13 @@ class DnsSyncCommandIT {
     private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private final Queue<Runnable> events = new ArrayDeque<>();
     private DnsServer server;
+    private FakeLabCluster cluster;
 
     @BeforeEach
     void createLab() throws IOException {
         TestLabs.writeFile(folder, network, 3);
         assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
+        cluster = driver.cluster();
         open(0);
     }
 
@@ -92,10 +95,7 @@ class DnsSyncCommandIT {
     }
 
     private void removeTurtle3() {
-        var node = driver.members().stream()
-                .filter(it -> it.name().equals("turtle3"))
-                .findFirst();
-        driver.remove(driver.id(node.orElseThrow().local()));
+        cluster.drop("turtle3");
     }
 
     @Test
@@ -123,7 +123,7 @@ class DnsSyncCommandIT {
         events.add(this::removeTurtle3);
         events.add(() -> LabctlRun.labctl(folder, driver, "start", "turtle1", "turtle2"));
         events.add(() -> assertThat(targets()).containsExactly("turtle1", "turtle2"));
-        events.add(() -> LabctlRun.labctl(folder, driver, "start"));
+        events.add(() -> LabctlRun.labctl(folder, driver, "replace", "turtle3"));
         events.add(() -> assertThat(targets()).hasSameSizeAs(lab));
         var watched = watch();
         assertThat(events).isEmpty();

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.EtcdVersion;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.lab.Engine;
@@ -86,7 +85,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
         var args = new ArrayList<>(List.of(program.toString(), "snapshot", subcommand, file.toString()));
         args.addAll(flags);
         var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.spec().heap());
-        return new LocalShell(TIMEOUT).run(ShellCommand.of(args).with(environment));
+        return lab.programs().shell(TIMEOUT).run(ShellCommand.of(args).with(environment));
     }
 
     /** Requires success and returns stderr. */

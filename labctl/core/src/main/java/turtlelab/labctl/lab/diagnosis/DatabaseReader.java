@@ -10,7 +10,6 @@ import turtlelab.common.base.EtcdVersion;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.status.ExitError;
@@ -49,7 +48,9 @@ final class DatabaseReader {
 
     private static DatabaseState read(NodeData data, Path turtled, Path copy) {
         var command = ShellCommand.of(turtled.toString(), "snapshot", "status", copy.toString());
-        var output = new LocalShell(TIMEOUT)
+        var output = data.lab()
+                .programs()
+                .shell(TIMEOUT)
                 .run(command.with(Map.of("TURTLED_HEAP", data.lab().spec().heap())));
         if (output.succeeded()) {
             return new DatabaseState.Readable(

@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
-class DataFromIT {
+class DataFromTest {
     @TempDir
     Path folder;
 
@@ -26,7 +25,7 @@ class DataFromIT {
 
     @Test
     void aRefusedDirectoryLeavesTheNodesAlone() throws IOException {
-        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
+        TestLabs.writeFile(folder, 3);
         Files.createDirectories(folder.resolve("restored/member"));
         assertThat(labctl("up").exitCode()).isZero();
         driver.acts.clear();

@@ -9,12 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
-class QuorumCommandIT {
+class QuorumCommandTest {
 
     @TempDir
     Path folder;
@@ -83,7 +82,7 @@ class QuorumCommandIT {
     @Test
     void whatIfAsksTheLiveCluster() throws IOException {
         assertThat(whatIf("kill", "turtle2").err()).contains("no lab exists");
-        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
+        TestLabs.writeFile(folder, 3);
         assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
         assertThat(whatIf("kill", "turtle2", "turtle2").out()).startsWith("kill turtle2: safe.");
         var one = whatIf("kill", "turtle2");

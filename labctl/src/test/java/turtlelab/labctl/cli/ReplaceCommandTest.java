@@ -8,25 +8,25 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
 /** Tests of {@code labctl replace}, and of how {@code status} suggests it. */
-class ReplaceCommandIT {
+class ReplaceCommandTest {
 
     @TempDir
     Path folder;
 
-    private final TestNetwork network = TestNetwork.allocate();
+    private int port;
 
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, network, 3);
+        port = TestLabs.writeFile(folder, 3);
         assertThat(labctl("up").exitCode()).isZero();
         driver.acts.clear();
     }
@@ -37,7 +37,7 @@ class ReplaceCommandIT {
 
     @Test
     void statusNamesTheCorruptMemberAndTheFix() {
-        driver.corrupt.add("turtle3");
+        driver.cluster().corrupt.add(driver.cluster().member("turtle3").id());
         var status = labctl("status");
         assertThat(status.exitCode()).isEqualTo(5);
         assertThat(status.out())
@@ -51,10 +51,10 @@ class ReplaceCommandIT {
 
     @Test
     void aMemberWithWrongDataIsReplacedInOneStep() {
-        driver.corrupt.add("turtle3");
+        driver.cluster().corrupt.add(driver.cluster().member("turtle3").id());
         var replaced = labctl("replace", "turtle3");
         assertThat(replaced.exitCode()).as(replaced.err()).isZero();
-        assertThat(replaced.out()).isEqualTo("turtle3 http://" + network.address(4) + ":2379\n");
+        assertThat(replaced.out()).isEqualTo("turtle3 http://127.0.0.1:" + (port + 4) + "\n");
         assertThat(replaced.err())
                 .contains("turtle3: member removed", "turtle3: stopped", "turtle3: wiped")
                 .contains("turtle3: learner added", "turtle3: promoted to voter");
@@ -94,7 +94,7 @@ class ReplaceCommandIT {
 
     @Test
     void noMemberIsRemovedWhileAnotherLearnerWouldKeepItOut() {
-        driver.learners.add(network.address(3));
+        driver.cluster().demote("turtle2");
 
         var replaced = labctl("replace", "turtle3");
 
@@ -107,7 +107,9 @@ class ReplaceCommandIT {
     void statusShowsTheIdOfADeadMember() {
         labctl("kill", "turtle3");
 
-        assertThat(labctl("status").out()).containsPattern("turtle3 +%x ".formatted(driver.id(network.address(4))));
+        assertThat(labctl("status").out())
+                .containsPattern("turtle3 +%x "
+                        .formatted(driver.cluster().member("turtle3").id()));
     }
 
     @Test
@@ -129,7 +131,7 @@ class ReplaceCommandIT {
         driver.dying.clear();
         var again = labctl("replace", "turtle3");
         assertThat(again.exitCode()).as(again.err()).isZero();
-        assertThat(driver.learners).isEmpty();
+        assertThat(driver.cluster().members()).noneMatch(RemoteMember::learner);
     }
 
     @Test

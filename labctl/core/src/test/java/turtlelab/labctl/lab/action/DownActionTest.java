@@ -8,7 +8,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.RecordedProgress;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -16,7 +15,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.ProgressReporter;
 
-class DownActionIT {
+class DownActionTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -29,7 +28,7 @@ class DownActionIT {
 
     @BeforeEach
     void createLab() throws InterruptedException {
-        lab = TestLabs.live(TestLabs.threeTurtles(TestNetwork.allocate()), driver, folder);
+        lab = TestLabs.live(TestLabs.onSharedAddress(3), driver, folder);
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
     }
 

@@ -7,20 +7,19 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
 
-class MachineResetIT {
+class MachineResetTest {
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @Test
     void nodesAndFaultsAreGoneButNoMachineIsDestroyed(@TempDir Path folder) throws InterruptedException {
-        var lab = TestLabs.live(TestLabs.threeTurtles(TestNetwork.allocate()), driver, folder);
+        var lab = TestLabs.live(TestLabs.onSharedAddress(3), driver, folder);
         var up = new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(30));
         up.run();
         new FaultInjector(lab, ProgressReporter.silent()).addHidden(FaultSpec.parse("kill turtle2"));

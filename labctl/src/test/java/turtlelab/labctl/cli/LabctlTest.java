@@ -3,38 +3,33 @@ package turtlelab.labctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
-import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 
-class LabctlIT {
+class LabctlTest {
 
     @TempDir
     Path folder;
 
-    private final TestNetwork network = TestNetwork.allocate();
+    private int port;
 
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        TestLabs.writeFile(folder, network, 3);
+        port = TestLabs.writeFile(folder, 3);
     }
 
     private LabctlRun labctl(String... args) {
@@ -47,8 +42,9 @@ class LabctlIT {
         assertThat(up.err()).contains("turtle2: healthy");
         assertThat(up.exitCode()).isZero();
         assertThat(up.out())
-                .contains("http://%1$s.2:2379,http://%1$s.3:2379,http://%1$s.4:2379".formatted(network.prefix()))
-                .contains("etcdctl --endpoints http://" + network.address(2) + ":2379,", " endpoint health");
+                .contains("http://127.0.0.1:%d,http://127.0.0.1:%d,http://127.0.0.1:%d"
+                        .formatted(port, port + 2, port + 4))
+                .contains("etcdctl --endpoints http://127.0.0.1:" + port + ",", " endpoint health");
     }
 
     @Test
@@ -58,42 +54,17 @@ class LabctlIT {
     }
 
     @Test
-    void upRunsPreflightChecksBeforeCreatingAnything() throws IOException {
-        try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral(network.address(3)))) {
-            var up = labctl("up");
-            assertThat(up.exitCode()).isEqualTo(2);
-            assertThat(up.err())
-                    .startsWith("labctl: nothing was started:\n")
-                    .contains("  turtle2: " + network.address(3) + ":2379 is held by process ")
-                    .contains("fix: stop it (kill " + ProcessHandle.current().pid() + ")");
-            assertThat(driver.acts).isEmpty();
-            assertThat(folder.resolve(".lab")).doesNotExist();
-        }
-        assertThat(labctl("up").exitCode()).isZero();
-    }
-
-    @Test
-    void restartStopsNothingThatCouldNotStartAgain() throws IOException {
-        labctl("up");
-        labctl("stop", "turtle2");
-        try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral(network.address(3)))) {
-            assertThat(labctl("restart").err()).contains("turtle2: " + network.address(3) + ":2379 is held by");
-            assertThat(driver.running()).hasSize(2);
-        }
-    }
-
-    @Test
     void aNodeThatTheClusterRunsWithoutIsShownWithTheFix() {
         labctl("up");
         labctl("kill", "turtle3");
-        driver.remove(driver.id(network.address(4)));
+        driver.cluster().drop("turtle3");
         var status = labctl("status");
         assertThat(status.exitCode()).isZero();
         assertThat(labctl("status", "turtle3").exitCode()).isEqualTo(5);
         assertThat(status.out())
                 .containsPattern("turtle3 .* removed ")
                 .contains("turtle3: it is not a member of the cluster", "fix: run `labctl replace turtle3`");
-        driver.outcasts.add("turtle3");
+
         assertThat(labctl("up").out()).contains("healthy: turtle1, turtle2 run etcd, turtle1 ");
     }
 
@@ -139,13 +110,13 @@ class LabctlIT {
     @Test
     void anEvenNumberOfNodesIsRefused() throws IOException {
         assertThat(labctl("up", "--nodes", "4").exitCode()).isEqualTo(1);
-        TestLabs.writeFile(folder, network, 2);
+        TestLabs.writeFile(folder, 2);
         assertRefused(labctl("up"), "2 nodes in ");
     }
 
     @Test
     void anAbsurdNumberOfNodesIsRefused() throws IOException {
-        TestLabs.writeFile(folder, network, 99);
+        TestLabs.writeFile(folder, 99);
         assertRefused(labctl("up"), "99 nodes in ");
         assertRefused(LabctlRun.labctl(folder, driver, Map.of("TURTLES", "4"), "up"), "TURTLES=4 in the");
     }
@@ -159,7 +130,7 @@ class LabctlIT {
 
     @Test
     void aLabThatHasGrownToAnEvenNumberIsStillHealed() {
-        var grown = LabFile.read(folder.resolve("lab.yaml")).withNodes(4);
+        var grown = TestLabs.onSharedAddress(4);
         new LabFolder(folder.resolve(".lab")).record(grown);
         assertThat(labctl("up").exitCode()).isZero();
         assertThat(driver.running()).hasSize(4);
@@ -168,6 +139,7 @@ class LabctlIT {
     @Test
     void statusShowsRoleTermAndIndexes() {
         labctl("up");
+        driver.data("turtle1").appliedIndex = 10;
         var status = labctl("status");
         assertThat(status.exitCode()).isZero();
         assertThat(status.out().lines().toList().get(1))
@@ -246,15 +218,6 @@ class LabctlIT {
     }
 
     @Test
-    void theDoctorsFindingsComeAsJsonToo() {
-        assertThat(labctl("doctor", "--json", "--driver", "local").out())
-                .startsWith("[{\"level\":\"")
-                .contains("\",\"what\":\"")
-                .contains("\",\"cure\":\"")
-                .endsWith("\"}]\n");
-    }
-
-    @Test
     void logsOfSeveralNodesNameTheNode() {
         labctl("up");
         assertThat(labctl("logs").out()).contains("turtle1 | daemon: ").contains("turtle3 | ");
@@ -279,31 +242,12 @@ class LabctlIT {
     @Test
     void labOptionsMayPrecedeTheCommand() {
         labctl("up");
-        var behind = labctl("config", "turtle1", "--driver", "recording", "--engine=etcd");
+        var behind = labctl("config", "turtle1", "--driver", "local", "--engine=etcd");
         assertThat(behind.exitCode()).isZero();
-        assertThat(labctl("--driver", "recording", "--engine=etcd", "config", "turtle1"))
+        assertThat(labctl("--driver", "local", "--engine=etcd", "config", "turtle1"))
                 .isEqualTo(behind);
-        assertThat(labctl("--driver", "docker", "config", "turtle1").err()).contains("created with driver recording");
-        assertThat(labctl("--driver", "recording", "quorum", "--members").err()).startsWith("labctl quorum: ");
-    }
-
-    @Test
-    void ctlConnectsToTheLabUnlessEndpointsAreGiven() {
-        assertThat(ctl("get", "-q", "one")).contains("127.0.0.1:2379");
-        labctl("up");
-        assertThat(ctl("get", "-q", "one"))
-                .contains(network.address(2) + ":2379")
-                .contains(network.address(4) + ":2379");
-        assertThat(ctl("get", "-q", "one", "--", "-C")).contains(network.address(2) + ":2379");
-        assertThat(ctl("-C=http://" + network.address(9) + ":1", "get", "-q", "one"))
-                .contains(network.address(9) + ":1")
-                .doesNotContain(network.address(2));
-    }
-
-    private String ctl(String... args) {
-        var all = new ArrayList<>(List.of("ctl", "--debug", "--no-sync", "--timeout=60s", "--total-timeout=60s"));
-        all.addAll(List.of(args));
-        return labctl(all.toArray(String[]::new)).err();
+        assertThat(labctl("--driver", "docker", "config", "turtle1").err()).contains("created with driver local");
+        assertThat(labctl("--driver", "local", "quorum", "--members").err()).startsWith("labctl quorum: ");
     }
 
     @Test

@@ -13,7 +13,7 @@ import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
 /** {@code labctl config}: one node or all. */
-class ConfigCommandIT {
+class ConfigCommandTest {
 
     @TempDir
     Path folder;

@@ -9,21 +9,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
-class FaultCommandIT {
+class FaultCommandTest {
     @TempDir
     Path folder;
 
-    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, network, 3);
+        TestLabs.writeFile(folder, 3);
         assertThat(labctl("up").exitCode()).isZero();
     }
 
@@ -116,7 +114,7 @@ class FaultCommandIT {
     @Test
     void allDamagedMembersGoBeforeOneIsAddedWhichAClusterWithDeadOnesRefuses() throws IOException {
         labctl("down");
-        TestLabs.writeFile(folder, network, 5);
+        TestLabs.writeFile(folder, 5);
         labctl("up");
         labctl("fault add wipe turtle2,turtle3");
         driver.acts.clear();
@@ -169,7 +167,7 @@ class FaultCommandIT {
 
     @Test
     void aLearnerDoesNotCountTowardsTheQuorum() {
-        driver.learners.add(driver.members().getLast().local());
+        driver.cluster().demote("turtle3");
 
         assertThat(labctl("fault add wipe turtle2").err()).contains("1 of 2 voters");
     }
@@ -178,7 +176,7 @@ class FaultCommandIT {
     void aRemovedMemberDoesNotRaiseTheQuorum() {
         assertThat(labctl("add turtle4").exitCode()).isZero();
         labctl("kill turtle4");
-        driver.outcasts.add("turtle4");
+        driver.cluster().drop("turtle4");
 
         assertThat(labctl("fault add pause follower").out()).contains("pause turtle2");
     }

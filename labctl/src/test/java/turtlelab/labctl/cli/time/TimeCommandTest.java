@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -20,7 +19,7 @@ import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 
 /** Tests of what {@code labctl time} refuses, and of other commands in a slowed lab. */
-class TimeCommandIT {
+class TimeCommandTest {
     @TempDir
     Path folder;
 
@@ -29,7 +28,7 @@ class TimeCommandIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, TestNetwork.allocate(), 1);
+        TestLabs.writeFile(folder, 1);
         assertThat(labctl("up").exitCode()).isZero();
     }
 

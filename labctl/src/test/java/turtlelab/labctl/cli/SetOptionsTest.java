@@ -9,13 +9,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
 /** Tests that settings from {@code --set} reach the nodes and persist with the lab. */
-class SetOptionsIT {
+class SetOptionsTest {
 
     private static final String SMALL = "ETCD_QUOTA_BACKEND_BYTES=\"16777216\"";
     private static final String LOUD = "ETCD_LOG_LEVEL=\"debug\"";
@@ -28,7 +27,7 @@ class SetOptionsIT {
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
+        TestLabs.writeFile(folder, 3);
     }
 
     private LabctlRun labctl(String... args) {

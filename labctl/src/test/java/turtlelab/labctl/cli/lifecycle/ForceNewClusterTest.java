@@ -1,4 +1,4 @@
-package turtlelab.labctl.lab.action;
+package turtlelab.labctl.cli.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,12 +8,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
-class ForceNewClusterIT {
+class ForceNewClusterTest {
     @TempDir
     Path folder;
 
@@ -22,7 +21,7 @@ class ForceNewClusterIT {
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, TestNetwork.allocate(), 3);
+        TestLabs.writeFile(folder, 3);
         assertThat(labctl("up").exitCode()).isZero();
     }
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -19,7 +18,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests an {@code up} that fails while creating nodes. */
-class UpActionIT {
+class UpActionTest {
 
     @TempDir
     Path folder;
@@ -29,7 +28,7 @@ class UpActionIT {
 
     @BeforeEach
     void open() {
-        lab = TestLabs.live(TestLabs.threeTurtles(TestNetwork.allocate()), driver, folder);
+        lab = TestLabs.live(TestLabs.onSharedAddress(3), driver, folder);
         driver.placeless.add("turtle2");
     }
 

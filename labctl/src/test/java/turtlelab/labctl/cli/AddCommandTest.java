@@ -11,25 +11,25 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 
 /** Tests of {@code labctl add} with a new node that starts, and one that never does. */
-class AddCommandIT {
+class AddCommandTest {
 
     @TempDir
     Path folder;
 
-    private final TestNetwork network = TestNetwork.allocate();
+    private int port;
 
     @AutoClose
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
     void createLab() throws IOException {
-        TestLabs.writeFile(folder, network, 1);
+        port = TestLabs.writeFile(folder, 1);
         assertThat(labctl("up").exitCode()).isZero();
     }
 
@@ -47,14 +47,14 @@ class AddCommandIT {
     void aNewNodeIsPromotedToVoter() {
         var added = labctl("add", "turtle2");
         assertThat(added.exitCode()).as(added.err()).isZero();
-        assertThat(added.out()).isEqualTo("turtle2 http://" + network.address(3) + ":2379\n");
+        assertThat(added.out()).isEqualTo("turtle2 http://127.0.0.1:" + (port + 2) + "\n");
         assertThat(added.err()).contains("turtle2: learner added", "turtle2: promoted to voter");
-        assertThat(driver.learners).isEmpty();
+        assertThat(driver.cluster().members()).noneMatch(RemoteMember::learner);
     }
 
     @Test
     void aNewNodeWithoutANameGetsTheNextFreeOne() {
-        assertThat(labctl("add").out()).isEqualTo("turtle2 http://" + network.address(3) + ":2379\n");
+        assertThat(labctl("add").out()).isEqualTo("turtle2 http://127.0.0.1:" + (port + 2) + "\n");
         assertThat(labctl("add", "turtle4").out()).startsWith("turtle4 ");
         assertThat(labctl("add").out()).startsWith("turtle5 ");
     }
@@ -69,7 +69,7 @@ class AddCommandIT {
         assertThat(added.err())
                 .contains("turtle2 died right after its start")
                 .contains("turtle2 has been removed from the cluster and the lab");
-        assertThat(driver.learners).isEmpty();
+        assertThat(driver.cluster().members()).noneMatch(RemoteMember::learner);
         assertThat(driver.acts).contains("destroy turtle2");
         assertThat(labctl("status").out()).contains("turtle1").doesNotContain("turtle2");
     }
@@ -103,6 +103,6 @@ class AddCommandIT {
         var added = labctl(args.toArray(String[]::new));
         assertThat(added.exitCode()).isEqualTo(2);
         assertThat(added.err()).contains("has a node 'turtle1' already: name another");
-        assertThat(driver.learners).isEmpty();
+        assertThat(driver.cluster().members()).noneMatch(RemoteMember::learner);
     }
 }

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LiveLab;
@@ -17,18 +16,17 @@ import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests the status of a cluster that is still starting, and of one that has lost members. */
-class LabStatusIT {
+class LabStatusTest {
 
     @TempDir
     Path folder;
 
-    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
     private LiveLab lab;
 
     @BeforeEach
     void createLab() throws InterruptedException {
-        lab = TestLabs.live(TestLabs.threeTurtles(network), driver, folder);
+        lab = TestLabs.live(TestLabs.onSharedAddress(3), driver, folder);
         new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
     }
 
@@ -61,7 +59,7 @@ class LabStatusIT {
 
     @Test
     void aNodeOfAnotherClusterIsUnhealthyRatherThanRemoved() throws InterruptedException {
-        driver.remove(driver.id(network.address(4)));
+        driver.cluster().drop("turtle3");
         driver.complaints.put("turtle3", Integer.MAX_VALUE);
         assertThat(new ClusterProbe(lab).probe().reports().getLast().health()).isEqualTo(NodeHealth.REMOVED);
 
@@ -78,7 +76,8 @@ class LabStatusIT {
     void aNodeThatWasRemovedIsToldApartFromOneThatIsDown() throws InterruptedException {
         lab.signal(lab.spec().node("turtle2"), Signal.KILL);
         lab.signal(lab.spec().node("turtle3"), Signal.KILL);
-        driver.remove(driver.id(network.address(4)));
+        driver.cluster().demote("turtle2");
+        driver.cluster().drop("turtle3");
         var reports = new ClusterProbe(lab).probe().reports();
         assertThat(reports)
                 .extracting(NodeReport::health)

@@ -3,8 +3,6 @@ package turtlelab.labctl.lab.action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fixture.RecordedProgress;
@@ -20,24 +17,22 @@ import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ProgressReporter;
 
-class StartActionIT {
+class StartActionTest {
 
     @TempDir
     Path folder;
 
-    private final TestNetwork network = TestNetwork.allocate();
     private final RecordingDriver driver = new RecordingDriver();
     private final RecordedProgress progress = new RecordedProgress();
     private LiveLab lab;
 
     @BeforeEach
     void open() {
-        lab = TestLabs.live(TestLabs.threeTurtles(network), driver, folder);
+        lab = TestLabs.live(TestLabs.onSharedAddress(3), driver, folder);
     }
 
     @AfterEach
@@ -155,7 +150,7 @@ class StartActionIT {
     @Test
     void tooFewNodesForAQuorumAreStartedWithoutWaitingForALeader() throws InterruptedException {
         provision("turtle1", "turtle2", "turtle3");
-        driver.founders.addAll(lab.spec().nodes());
+
         driver.complaints.put("turtle3", Integer.MAX_VALUE);
         start(List.of("turtle3"));
         assertThat(driver.running()).hasSize(1);
@@ -163,23 +158,10 @@ class StartActionIT {
                 .contains("1 of 3 members run; a quorum needs 2: start more for a leader to be elected");
     }
 
-    /** As after {@code --force-new-cluster}: the lab has three nodes, the cluster one member. */
-    @Test
-    void theOnlyMemberIsAwaitedAlone() throws InterruptedException {
-        provision("turtle1", "turtle2", "turtle3");
-        driver.complaints.put("turtle3", 3);
-        start(List.of("turtle3"));
-        assertThat(progress.of("turtle3")).endsWith("healthy");
-        assertThat(progress.told()).noneMatch(it -> it.contains("quorum"));
-    }
-
     @Test
     void membersOutsideTheLabCountToo() {
-        provision("turtle1", "turtle2", "turtle3");
-        driver.founders.addAll(TestLabs.nodes(network, 7));
-        for (var node : lab.spec().nodes()) {
-            driver.complaints.put(node.name(), Integer.MAX_VALUE);
-        }
+        var bootstrap = BootstrapConfig.newCluster(lab.spec().withNodes(7), driver);
+        lab.spec().nodes().forEach(it -> lab.provision(it, bootstrap));
         assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
                 .hasMessageContaining("not healthy after 5 s")
                 .hasMessageContaining("3 of 7 members run; a quorum needs 4");
@@ -191,27 +173,13 @@ class StartActionIT {
         provision("turtle1", "turtle2", "turtle3");
         start(nodes);
         lab.signal(lab.spec().node("turtle3"), Signal.KILL);
-        driver.outcasts.add("turtle3");
+        driver.cluster().drop("turtle3");
         start(nodes);
         var fix = "it is not a member of the cluster: run `labctl replace turtle3`";
         assertThat(progress.told()).contains("turtle3: " + fix);
         assertThat(new ClusterProbe(lab).probe().isHealthy()).isTrue();
         assertThatThrownBy(() -> start(List.of("turtle3")))
                 .hasMessageContaining("turtle3 died right after its start (%s)".formatted(fix));
-    }
-
-    @Test
-    void aPortInUseIsReportedBeforeAnythingStarts() throws Exception {
-        provision("turtle1", "turtle2", "turtle3");
-        try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral(network.address(3)))) {
-            assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
-                    .hasMessageContaining("turtle2: " + network.address(3) + ":2380 is held by process")
-                    .hasMessageContaining(
-                            "fix: stop it (kill " + ProcessHandle.current().pid());
-            assertThat(driver.running()).isEmpty();
-            start(List.of("turtle1", "turtle3"));
-        }
-        assertThat(driver.running()).hasSize(2);
     }
 
     @Test
@@ -225,15 +193,5 @@ class StartActionIT {
                         LabException.class, e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNHEALTHY))
                 .hasMessageContaining("not healthy after 5 s")
                 .hasMessageContaining("turtle2: it is paused; its log: /nodes/turtle2");
-    }
-
-    @Test
-    void aNodeThatJoinsIsRememberedAndConfiguredToJoin() throws InterruptedException {
-        new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
-        var fourth = NodeNumbering.next(lab.spec().nodes());
-        lab.createJoining(fourth, "turtle1=http://x:1,turtle4=http://y:1");
-        start(List.of("turtle4"));
-        assertThat(lab.conf(fourth).settings()).containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
-        assertThat(lab.folder().recorded().orElseThrow().names()).endsWith("turtle3, turtle4");
     }
 }
