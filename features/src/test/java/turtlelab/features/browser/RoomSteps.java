@@ -6,7 +6,7 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
 
-/** Steps for the teacher's page. The only learner uses the fixture's lab. */
+/** Steps for the trainer's page. The only participant uses the fixture's lab. */
 public final class RoomSteps {
 
     @When("a teacher opens a room and its page")

@@ -56,7 +56,7 @@ final class ViewedLab {
         return serve("view", "--no-open", "--port", String.valueOf(port));
     }
 
-    /** Opens a room on any port, and returns the address of the teacher's page. */
+    /** Opens a room on any port, and returns the address of the trainer's page. */
     URI startRoom() throws IOException {
         return serve("room", "serve", "--no-open", "--port", "0");
     }

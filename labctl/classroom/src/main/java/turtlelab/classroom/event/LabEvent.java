@@ -156,7 +156,7 @@ public sealed interface LabEvent {
     record Moment(Topic topic, Optional<String> node, String text) implements LabEvent {}
 
     /**
-     * The learner's progress; the name is empty when no lesson runs.
+     * The participant's progress; the name is empty when no lesson runs.
      *
      * @param step from 1
      * @param text the step's Markdown
@@ -184,7 +184,7 @@ public sealed interface LabEvent {
             implements LabEvent {}
 
     /**
-     * What a learner can do in a step.
+     * What a participant can do in a step.
      *
      * @param began when the lesson was started or reset
      * @param commands those of {@code lesson run}, in its order
@@ -205,7 +205,7 @@ public sealed interface LabEvent {
      *
      * @param tools the groups of controls that it needs
      * @param warnings why an action would make it a dead end, by the verb and its node or key
-     * @param wasChecked whether the learner has asked what is missing
+     * @param wasChecked whether the participant has asked what is missing
      * @param result what a challenge has shown
      * @param undo the move that {@code lesson undo} would take back
      */
@@ -253,7 +253,7 @@ public sealed interface LabEvent {
     /**
      * A question asked before the action.
      *
-     * @param chosen the number of the learner's answer, from 1
+     * @param chosen the number of the participant's answer, from 1
      * @param right revealed, like {@code because}, once the step is done
      */
     record Prediction(

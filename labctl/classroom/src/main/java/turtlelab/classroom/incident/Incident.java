@@ -31,7 +31,7 @@ public record Incident(String name, String headline, String pager, Par par, List
     /**
      * A command that reveals the cause.
      *
-     * @param key a substring that identifies it among the learner's commands
+     * @param key a substring that identifies it among the participant's commands
      */
     public record Symptom(String command, String key, String shows) {}
 

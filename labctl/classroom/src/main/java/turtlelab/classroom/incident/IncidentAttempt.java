@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * One learner's attempt at an incident.
+ * One participant's attempt at an incident.
  *
  * @param cast the nodes that have the roles {@code node} and {@code other}
  * @param blind whether the incident was chosen at random, which hides its name
@@ -21,11 +21,11 @@ public record IncidentAttempt(
     /** What a remark is about. */
     public enum Kind {
         HINT,
-        /** The learner tried to finish before the repair was complete. */
+        /** The participant tried to finish before the repair was complete. */
         TOO_EARLY,
-        /** The learner could not finish because writes were lost. */
+        /** The participant could not finish because writes were lost. */
         LOSS,
-        /** The learner ran the solution. */
+        /** The participant ran the solution. */
         SOLUTION
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A command of the learner, timed in milliseconds since the start.
+ * A command of the participant, timed in milliseconds since the start.
  *
  * @param words the arguments of {@code labctl}
  * @param servedBy the node that served it, if another client sent it; otherwise empty

@@ -27,7 +27,7 @@ public record IncidentTimeline(AttemptRecord history) {
         return all.stream().sorted(Comparator.comparingLong(Entry::at)).toList();
     }
 
-    /** The learner's first command that revealed a symptom. */
+    /** The participant's first command that revealed a symptom. */
     private Optional<IncidentStep> firstSymptom() {
         var signs = history.shift().incident().debrief().symptoms();
         return history.steps().stream()

@@ -1,4 +1,4 @@
-/** Incidents as a learner reads them: the pager's messages, the points, and the report. */
+/** Incidents as a participant reads them: the pager's messages, the points, and the report. */
 @NullMarked
 package turtlelab.classroom.incident;
 

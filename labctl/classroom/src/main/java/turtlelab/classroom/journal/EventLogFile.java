@@ -47,7 +47,9 @@ public final class EventLogFile implements Consumer<TimedEvent> {
 
     @Override
     public synchronized void accept(TimedEvent timed) {
-        if (!EventWindow.isSignificant(timed.event()) || isLearnerState(timed.event()) || namesKeys(timed.event())) {
+        if (!EventWindow.isSignificant(timed.event())
+                || isParticipantState(timed.event())
+                || namesKeys(timed.event())) {
             return;
         }
         view = view.with(timed.event());
@@ -63,7 +65,7 @@ public final class EventLogFile implements Consumer<TimedEvent> {
         }
     }
 
-    private static boolean isLearnerState(LabEvent event) {
+    private static boolean isParticipantState(LabEvent event) {
         return event instanceof LabEvent.Lesson || event instanceof LabEvent.Course || event instanceof LabEvent.Pager;
     }
 

@@ -8,7 +8,7 @@ import turtlelab.classroom.incident.Incident;
  * @param lesson its hidden setup and two steps: the symptoms, which the setup must cause, and the
  *     repair
  * @param losesOrders whether the setup loses acknowledged orders, which is not held against the
- *     learner
+ *     participant
  * @param canaryNode the node that the shop uses first
  */
 public record IncidentDefinition(Lesson lesson, Incident incident, boolean losesOrders, String canaryNode) {

@@ -1,7 +1,7 @@
 package turtlelab.classroom.lesson;
 
 /**
- * A learner's progress in the current lesson. Times are wall-clock milliseconds.
+ * A participant's progress in the current lesson. Times are wall-clock milliseconds.
  *
  * @param lesson its name
  * @param minutes the author's estimate for the lesson
@@ -53,7 +53,7 @@ public record LessonProgress(
         return met() && step == steps;
     }
 
-    /** After a check that the learner has asked for. */
+    /** After a check that the participant has asked for. */
     public LessonProgress checked() {
         int failed = met() ? 0 : failedInARow + 1;
         return new LessonProgress(

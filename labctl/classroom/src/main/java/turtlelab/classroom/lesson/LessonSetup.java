@@ -10,7 +10,7 @@ import turtlelab.common.labcontrol.SafetyRule;
  *
  * @param serve commands that run in the background for the lab's lifetime
  * @param first lines run before any node exists
- * @param engine empty for the learner's choice
+ * @param engine empty for the participant's choice
  * @param settings flags of all nodes
  * @param nodes the number of nodes that bootstrap the cluster
  * @param waiting the flags of further nodes that are created but not started; those without flags

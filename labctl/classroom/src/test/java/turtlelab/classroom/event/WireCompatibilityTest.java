@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 
 /** The event format and the room's routes of version 0.1.0. Never edit the golden file. */
 class WireCompatibilityTest {
@@ -30,7 +30,7 @@ class WireCompatibilityTest {
                                 + " lesson")
                         .split(" ", -1));
         assertThat(names(SeatMessage.class)).contains("join", "at", "help", "listen", "leave");
-        assertThat(names(TeacherCommand.class)).contains("show", "export", "say", "reset", "lower", "dismiss");
+        assertThat(names(TrainerCommand.class)).contains("show", "export", "say", "reset", "lower", "dismiss");
     }
 
     private static List<String> names(Class<?> sealed) {

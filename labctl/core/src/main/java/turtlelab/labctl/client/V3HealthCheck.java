@@ -12,7 +12,7 @@ import turtlelab.common.client.RangeQuery;
  * @param node a client without a login, since a login is written to the log too
  */
 public record V3HealthCheck(GatewayCluster node) {
-    /** The key that is read, by which lessons tell this check from a learner's requests. */
+    /** The key that is read, by which lessons tell this check from a participant's requests. */
     public static final String KEY = "labctl/health";
 
     /** Why the node is not healthy, in the words of {@code /health}; empty if it is. */

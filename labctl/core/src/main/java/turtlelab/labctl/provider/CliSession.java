@@ -87,7 +87,7 @@ public record CliSession(
                 return file;
             }
         }
-        // Learners share the checkout, and may not write to it.
+        // Participants share the checkout, and may not write to it.
         var home =
                 seat().isPresent() ? folder : context.programLocator().project().orElse(folder);
         return home.resolve(LabFile.NAME);

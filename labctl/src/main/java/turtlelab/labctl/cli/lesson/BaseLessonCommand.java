@@ -123,7 +123,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return new ExerciseFinder(session(), false);
     }
 
-    /** Begins a lesson in the learner's language, and shows this step of it. */
+    /** Begins a lesson in the participant's language, and shows this step of it. */
     final int begin(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace, int step)
             throws InterruptedException {
         LessonCommands.validate(rawLesson); // reports errors with the author's file names
@@ -138,7 +138,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** The learner's progress as JSON. */
+    /** The participant's progress as JSON. */
     static String json(LessonSession state) {
         var all = new LinkedHashMap<String, Object>();
         all.put("lesson", state.lesson().name());

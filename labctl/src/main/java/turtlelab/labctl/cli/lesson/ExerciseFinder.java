@@ -78,7 +78,7 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
         return List.of(catalog.find(wanted.get()).orElseThrow(() -> unknown(wanted.get(), catalog)));
     }
 
-    /** Keeps only the text in the learner's language. */
+    /** Keeps only the text in the participant's language. */
     public RawLesson localize(RawLesson files) {
         var variables = session.environment();
         var locale = Stream.of(

@@ -28,7 +28,7 @@ final class LessonListCommand extends BaseLessonCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** A lesson and the learner's progress in it. */
+    /** A lesson and the participant's progress in it. */
     record Row(
             String name,
             String title,

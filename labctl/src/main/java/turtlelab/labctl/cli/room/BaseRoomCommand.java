@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.room;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.teacher.RoomFolder;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.RoomFolder;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
@@ -52,8 +52,8 @@ abstract class BaseRoomCommand implements Callable<Integer> {
     }
 
     /** Sends the trainer's command to the room that is open here. */
-    final TeacherCommand.Done send(TeacherCommand command) {
-        return room().send(command, TeacherCommand.Done.class).orElseThrow(this::closed);
+    final TrainerCommand.Done send(TrainerCommand command) {
+        return room().send(command, TrainerCommand.Done.class).orElseThrow(this::closed);
     }
 
     final AgendaPlan loadAgenda(String name) {

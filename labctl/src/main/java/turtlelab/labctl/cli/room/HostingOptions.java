@@ -107,7 +107,7 @@ final class HostingOptions {
                         most,
                         idle,
                         pack,
-                        LessonLearner::new));
+                        LessonParticipant::new));
         try {
             var server = new ClassServer(where, tls, origin, code, host);
             host.begin(server::seatLink);

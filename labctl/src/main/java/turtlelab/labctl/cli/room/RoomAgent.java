@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import turtlelab.classroom.room.learner.RoomMembership;
-import turtlelab.classroom.room.learner.SeatFolder;
-import turtlelab.classroom.room.teacher.RoomFolder;
+import turtlelab.classroom.room.participant.RoomMembership;
+import turtlelab.classroom.room.participant.SeatFolder;
+import turtlelab.classroom.room.trainer.RoomFolder;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
@@ -23,7 +23,7 @@ import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /**
- * The background process that keeps a learner's seat up to date. Its files are in {@code
+ * The background process that keeps a participant's seat up to date. Its files are in {@code
  * .lab-room}, beside the lab's own folder, since a seat outlives {@code down}.
  */
 public final class RoomAgent {

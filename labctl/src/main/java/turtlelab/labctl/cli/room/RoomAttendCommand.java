@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.room;
 
 import java.time.InstantSource;
 import picocli.CommandLine.Command;
-import turtlelab.classroom.room.learner.SeatSession;
+import turtlelab.classroom.room.participant.SeatSession;
 
 /** {@code labctl room attend}: what the {@link RoomAgent} runs. */
 @Command(
@@ -17,10 +17,11 @@ final class RoomAttendCommand extends BaseRoomCommand {
     void run() throws InterruptedException {
         var seat = agent().seat();
         var membership = seat.membership().orElseThrow(RoomHelpCommand::inNoRoom);
-        var learner = new LessonLearner(options.workspace());
-        var end = new SeatSession(seat, learner, time(), InstantSource.system()).run(membership, membership.client());
+        var participant = new LessonParticipant(options.workspace());
+        var end =
+                new SeatSession(seat, participant, time(), InstantSource.system()).run(membership, membership.client());
         if (end.isPresent()) {
-            learner.show("You share nothing any more: " + end.get() + ".");
+            participant.show("You share nothing any more: " + end.get() + ".");
             agent().removeSeat();
         }
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.room.learner.RoomMembership;
+import turtlelab.classroom.room.participant.RoomMembership;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
@@ -71,7 +71,7 @@ public final class RoomCommand extends BaseRoomCommand {
             facts.put("name", it.name());
             facts.put("teacherMayReset", it.mayReset());
             facts.put("ends", it.ends().toString());
-            facts.put("shares", it.shared(new LessonLearner(options.workspace()).progress()));
+            facts.put("shares", it.shared(new LessonParticipant(options.workspace()).progress()));
         });
         silentSince.ifPresent(it -> facts.put("silentSince", it.toString()));
         new ProgressStore(options.folder()).notice().ifPresent(it -> facts.put("notice", it));

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl room dismiss}. */
@@ -38,7 +38,7 @@ final class RoomDismissCommand extends BaseRoomCommand {
                 .filter(it -> !it.details().view().isEmpty())
                 .count();
         print("Dismissed "
-                + seats(send(new TeacherCommand.Dismiss(target, reason)).seats()) + ".");
+                + seats(send(new TrainerCommand.Dismiss(target, reason)).seats()) + ".");
         if (hosted > 0) {
             print("Deleting the hosted lab, keys and progress of " + seats((int) hosted) + ".");
         }

@@ -5,11 +5,11 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.learner.RoomMembership;
-import turtlelab.classroom.room.learner.SeatClient;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.participant.RoomMembership;
+import turtlelab.classroom.room.participant.SeatClient;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
 
@@ -48,7 +48,7 @@ final class RoomJoinCommand extends BaseRoomCommand {
     @Override
     void run() throws InterruptedException {
         var room = RoomAddress.parse(address);
-        var join = new SeatMessage.Join(code, name, new LessonLearner(options.workspace()).labSeat());
+        var join = new SeatMessage.Join(code, name, new LessonParticipant(options.workspace()).labSeat());
         try {
             if (show) {
                 show(room, join);
@@ -88,7 +88,7 @@ final class RoomJoinCommand extends BaseRoomCommand {
         };
         var client = new SeatClient(printer, "");
         client.send(join);
-        client.send(new LessonLearner(options.workspace()).progress());
+        client.send(new LessonParticipant(options.workspace()).progress());
         client.send(new SeatMessage.Listen(0));
         client.send(new SeatMessage.Help(true, "only what you type after `labctl room help`"));
         client.send(new SeatMessage.Leave(""));

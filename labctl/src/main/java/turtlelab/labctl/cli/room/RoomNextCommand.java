@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.room;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 
 /** {@code labctl room next}. */
 @Command(
@@ -16,7 +16,7 @@ final class RoomNextCommand extends BaseRoomCommand {
 
     @Override
     void run() {
-        var done = send(new TeacherCommand.Next(item == null ? 0 : oneSeat("item", item)));
+        var done = send(new TrainerCommand.Next(item == null ? 0 : oneSeat("item", item)));
         var agenda = room().show().orElseThrow(this::closed).agenda();
         for (int i = 0; i < agenda.size(); i++) {
             var row = agenda.get(i);

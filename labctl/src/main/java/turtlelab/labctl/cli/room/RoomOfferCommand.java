@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.room;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 
 /** {@code labctl room offer}. */
 @Command(
@@ -29,7 +29,7 @@ final class RoomOfferCommand extends BaseRoomCommand {
 
     @Override
     void run() {
-        var done = send(new TeacherCommand.Offer(
+        var done = send(new TrainerCommand.Offer(
                 kind,
                 name,
                 options.requestedEngine()

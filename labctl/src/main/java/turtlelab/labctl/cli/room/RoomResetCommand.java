@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.room;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 
 /** {@code labctl room reset}. */
 @Command(
@@ -22,7 +22,7 @@ final class RoomResetCommand extends BaseRoomCommand {
     @Override
     void run() {
         int number = oneSeat("seat", seat);
-        var _ = send(onlyStep ? new TeacherCommand.Retry(number) : new TeacherCommand.Reset(number));
+        var _ = send(onlyStep ? new TrainerCommand.Retry(number) : new TrainerCommand.Reset(number));
         print("Sent the reset to seat " + seat
                 + ", which deletes its lab. The participant is asked, or has allowed it.");
     }

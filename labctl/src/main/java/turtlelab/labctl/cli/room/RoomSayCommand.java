@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.room.roster.RoomRoster;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 
 /** {@code labctl room say}. */
 @Command(
@@ -29,7 +29,7 @@ final class RoomSayCommand extends BaseRoomCommand {
     @Override
     void run() {
         int seat = to == null ? RoomRoster.EVERYBODY : oneSeat("--to", to);
-        var done = send(new TeacherCommand.Say(seat, String.join(" ", text)));
+        var done = send(new TrainerCommand.Say(seat, String.join(" ", text)));
         print("Sent to " + (to == null ? seats(done.seats()) : "seat " + to) + ".");
     }
 }

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterStore;
-import turtlelab.classroom.room.teacher.RoomServer;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.RoomServer;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
@@ -147,7 +147,7 @@ final class RoomServeCommand extends BaseRoomCommand {
         return own.isEmpty() ? "" : "; this machine has " + String.join(", ", own);
     }
 
-    private static void refuseSecond(TeacherCommand.Shown open) {
+    private static void refuseSecond(TrainerCommand.Shown open) {
         throw LabException.refused("a room is open here already, at %s: see `labctl room show`, or end it by Ctrl-C"
                 .formatted(open.address()));
     }

@@ -12,7 +12,7 @@ import turtlelab.classroom.room.roster.PredictionTally;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterCsv;
 import turtlelab.classroom.room.roster.RosterRow;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.trainer.TrainerCommand;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.TerminalTable;
@@ -60,7 +60,7 @@ final class RoomShowCommand extends BaseRoomCommand {
         }
     }
 
-    private TeacherCommand.Shown stored() {
+    private TrainerCommand.Shown stored() {
         var roster = new RoomRoster(
                 room().store(),
                 LessonPlans.plans(options.session()),
@@ -73,7 +73,7 @@ final class RoomShowCommand extends BaseRoomCommand {
             throw closed();
         }
         printErr("The room is closed. This is what it has stored.");
-        return new TeacherCommand.Shown("", "", rows, roster.predictions(), List.of(), List.of(), "", List.of());
+        return new TrainerCommand.Shown("", "", rows, roster.predictions(), List.of(), List.of(), "", List.of());
     }
 
     private List<String> table(List<RosterRow> rows) {

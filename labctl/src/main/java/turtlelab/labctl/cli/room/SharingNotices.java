@@ -5,10 +5,10 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.classroom.room.message.RoomText;
+import turtlelab.classroom.room.participant.RoomMembership;
 
-/** The messages that tell a learner what is shared with a room. */
+/** The messages that tell a participant what is shared with a room. */
 final class SharingNotices {
     private static final String DETAILS = """
             finished lessons, predictions, incidents and scores, LAB_SEAT, labctl's version,

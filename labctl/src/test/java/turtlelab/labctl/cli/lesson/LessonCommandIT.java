@@ -78,7 +78,7 @@ class LessonCommandIT {
     }
 
     @Test
-    void aLearnerIsLedFromStepToStepAndOnToTheNextLesson() throws IOException {
+    void aParticipantIsLedFromStepToStepAndOnToTheNextLesson() throws IOException {
         write("course/02-other", RULES.replace("Small", "Other"));
         assertThat(done("lesson start course"))
                 .contains("Goal: You can.", "Kill http://" + network.address(4) + ":2379.", "2) soon")
@@ -192,7 +192,7 @@ class LessonCommandIT {
     }
 
     @Test
-    void theTeachersNoticeIsShownAsTextUntilTheLearnerGoesOn() {
+    void theTrainersNoticeIsShownAsTextUntilTheParticipantGoesOn() {
         store().setNotice("Lunch\033[2J" + ProgressStore.NOTICE_SEPARATOR + "Back at one");
         assertThat(done("lesson")).startsWith("Your trainer says: Lunch [2J\nYour trainer says: Back at one\n");
         done("lesson start course");
@@ -237,7 +237,7 @@ class LessonCommandIT {
     }
 
     @Test
-    void aLateLearnerBeginsAtAStepAndARetryReturnsToIt() {
+    void aLateParticipantBeginsAtAStepAndARetryReturnsToIt() {
         assertThat(labctl("lesson start course --step 3").err()).contains("has no step 3");
         assertThat(done("lesson start course --step 2")).contains("step 2 of 2");
         assertThat(labctl("lesson check").out()).contains("Start it.");

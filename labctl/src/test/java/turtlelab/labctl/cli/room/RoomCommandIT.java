@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
-import turtlelab.classroom.room.teacher.RoomServer;
+import turtlelab.classroom.room.trainer.RoomServer;
 import turtlelab.common.base.Clock;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.fixture.LabctlRun;

@@ -8,7 +8,7 @@ import turtlelab.common.text.Printable;
 /**
  * The result of one clause.
  *
- * @param observed a phrase for the learner, which reveals no answer; may be empty
+ * @param observed a phrase for the participant, which reveals no answer; may be empty
  */
 record CheckResult(boolean holds, String observed) {
 

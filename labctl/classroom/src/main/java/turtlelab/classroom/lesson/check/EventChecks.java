@@ -22,7 +22,7 @@ final class EventChecks {
                 context.lab().fact(LabFact.LOGGED, node, text).isPresent(), "no such line in the log of " + node);
     }
 
-    /** Compares with the answer that was right when the learner gave theirs. */
+    /** Compares with the answer that was right when the participant gave theirs. */
     static CheckResult testAnswered(CheckContext context, String rightNow) {
         var right = new LessonPlaceholders(context.lab(), context.placeholders().values())
                 .expand(context.beside(CheckKeyword.ANSWERED));

@@ -24,7 +24,7 @@ public interface LabReader {
     /** A node's metrics, as Prometheus text. */
     Optional<String> metrics(String node);
 
-    /** Reads without a quorum, in a way that is not taken for the learner's request. */
+    /** Reads without a quorum, in a way that is not taken for the participant's request. */
     Optional<RemoteKeySpace.Items> read(RangeQuery query);
 
     /**

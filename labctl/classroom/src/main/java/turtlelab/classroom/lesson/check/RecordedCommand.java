@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A command that the learner ran.
+ * A command that the participant ran.
  *
  * @param words labctl's arguments; etcdctl commands begin with {@code ctl}
  * @param said its output
@@ -60,7 +60,7 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
         return exit == 0 && said.lines().anyMatch(value::equals);
     }
 
-    /** Records the learner's answer to a step's question. */
+    /** Records the participant's answer to a step's question. */
     public static RecordedCommand answering(String text) {
         return new RecordedCommand(ANSWER, 0, text.strip(), "");
     }

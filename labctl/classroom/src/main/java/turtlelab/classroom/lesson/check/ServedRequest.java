@@ -87,7 +87,7 @@ public record ServedRequest(String node, String method, boolean ok, String conte
                 .toList();
     }
 
-    /** A phrase for the learner. */
+    /** A phrase for the participant. */
     String describe() {
         var keys = RANGE.matcher(content)
                 .results()

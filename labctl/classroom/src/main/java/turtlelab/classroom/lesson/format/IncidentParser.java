@@ -97,7 +97,7 @@ final class IncidentParser {
         return setup;
     }
 
-    /** Nothing observes the lab while the learner works. */
+    /** Nothing observes the lab while the participant works. */
     private static StepCondition repairCondition(LessonYaml yaml) {
         var condition = ConditionParser.condition(yaml);
         if (!condition.when().isAboutNow()) {

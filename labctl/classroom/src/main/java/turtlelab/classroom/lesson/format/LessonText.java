@@ -69,7 +69,7 @@ final class LessonText {
                 .filter(it -> !it.isEmpty());
     }
 
-    /** Returns the first problem in a text that a learner will see. */
+    /** Returns the first problem in a text that a participant will see. */
     static Optional<String> problem(String text, List<String> captures) {
         var hidden = UNPRINTABLE.matcher(text);
         if (hidden.find()) {

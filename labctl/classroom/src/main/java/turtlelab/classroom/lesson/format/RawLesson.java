@@ -22,7 +22,7 @@ public record RawLesson(String folder, String location, Map<String, String> file
     /** The lesson definition. */
     public static final String RULES = "lesson.yaml";
 
-    /** The text that learners read. */
+    /** The text that participants read. */
     public static final String TEXT = "text.md";
 
     /** The pattern of directory names. */

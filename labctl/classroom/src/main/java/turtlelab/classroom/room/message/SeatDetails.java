@@ -8,7 +8,7 @@ import turtlelab.classroom.web.WebException;
 import turtlelab.common.text.Printable;
 
 /**
- * The part of a progress report that older learners omit and older rooms ignore. It is cut to fit
+ * The part of a progress report that older participants omit and older rooms ignore. It is cut to fit
  * into a message.
  *
  * @param labSeat the lab's {@code LAB_SEAT}; 0 for none

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import turtlelab.classroom.event.WireNames;
 import turtlelab.classroom.web.WebException;
 
-/** A message to the room, sent as the JSON of one POST. Nothing else leaves a learner's machine. */
+/** A message to the room, sent as the JSON of one POST. Nothing else leaves a participant's machine. */
 public sealed interface SeatMessage {
     /** The size limit of a message's JSON. */
     int MAX_BYTES = 4096;
@@ -39,7 +39,7 @@ public sealed interface SeatMessage {
     }
 
     /**
-     * How far the learner is.
+     * How far the participant is.
      *
      * @param lesson empty before the first
      * @param step from 1
@@ -97,7 +97,7 @@ public sealed interface SeatMessage {
     }
 
     /**
-     * Waits for the trainer's next {@link TeacherNotice}.
+     * Waits for the trainer's next {@link TrainerNotice}.
      *
      * @param after the number of the last one that has arrived, else 0
      */

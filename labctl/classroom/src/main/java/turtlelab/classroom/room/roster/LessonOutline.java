@@ -10,7 +10,7 @@ import java.util.Map;
  * @param questions by step number
  */
 public record LessonOutline(int minutes, int steps, Map<Integer, Question> questions) {
-    /** For a lesson that only the learner has. */
+    /** For a lesson that only the participant has. */
     static final LessonOutline UNKNOWN = new LessonOutline(10, 0, Map.of());
 
     /** A prediction's question, with the number of the right answer. */

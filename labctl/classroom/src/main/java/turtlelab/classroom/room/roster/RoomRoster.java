@@ -13,14 +13,14 @@ import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.room.message.RoomText;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 import turtlelab.classroom.room.roster.SeatRecord.Hand;
 import turtlelab.classroom.room.roster.SeatTable.Seat;
 import turtlelab.classroom.web.WebException;
 import turtlelab.classroom.web.WebToken;
 
 /**
- * The roster of a room's learners and their progress. Each call is atomic, or throws {@link
+ * The roster of a room's participants and their progress. Each call is atomic, or throws {@link
  * WebException}.
  */
 public final class RoomRoster {
@@ -34,7 +34,7 @@ public final class RoomRoster {
     private final JoinCode code;
     private final SeatTable seatTable = new SeatTable();
     private long lastNotice;
-    private Optional<TeacherNotice> lastOffer = Optional.empty();
+    private Optional<TrainerNotice> lastOffer = Optional.empty();
     private List<AgendaRow> agenda = List.of();
     private int agendaItem;
     private String link = "";
@@ -102,7 +102,7 @@ public final class RoomRoster {
     }
 
     /** The seat's next notices, when there are some. */
-    public synchronized CompletableFuture<List<TeacherNotice>> listen(String token, SeatMessage.Listen last) {
+    public synchronized CompletableFuture<List<TrainerNotice>> listen(String token, SeatMessage.Listen last) {
         var seat = authenticate(token);
         acquire(seat.listens);
         return seat.inbox.listen(last.after(), clock.millis());
@@ -117,7 +117,7 @@ public final class RoomRoster {
         if (text.isBlank()) {
             throw new WebException(400, "the message is empty: write something");
         }
-        var notice = notice(TeacherNotice.Kind.SAY, text.replaceAll("\\s*\\R\\s*", " "));
+        var notice = notice(TrainerNotice.Kind.SAY, text.replaceAll("\\s*\\R\\s*", " "));
         var targets = targets(to);
         targets.forEach(it -> it.inbox.add(notice, clock.millis()));
         if (to != EVERYBODY) {
@@ -152,7 +152,7 @@ public final class RoomRoster {
     }
 
     private int announce(RoomOffer offer) {
-        lastOffer = Optional.of(notice(TeacherNotice.Kind.SAY, offer.message()));
+        lastOffer = Optional.of(notice(TrainerNotice.Kind.SAY, offer.message()));
         return say(EVERYBODY, offer.message());
     }
 
@@ -160,7 +160,7 @@ public final class RoomRoster {
         agenda = List.copyOf(rows);
         if (agendaItem > 0 && agendaItem <= agenda.size()) {
             lastOffer = Optional.of(notice(
-                    TeacherNotice.Kind.SAY, agenda.get(agendaItem - 1).offer().message()));
+                    TrainerNotice.Kind.SAY, agenda.get(agendaItem - 1).offer().message()));
         }
     }
 
@@ -212,13 +212,13 @@ public final class RoomRoster {
     /** Asks one seat to restart its lesson. */
     public synchronized void reset(int number) {
         var seat = seatInLesson(number);
-        seat.inbox.add(notice(TeacherNotice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
+        seat.inbox.add(notice(TrainerNotice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
     }
 
     /** Asks a seat to begin its step again. */
     public synchronized void retry(int number) {
         var seat = seatInLesson(number);
-        var request = notice(TeacherNotice.Kind.SAY, "Please begin this step again: `labctl lesson retry`.");
+        var request = notice(TrainerNotice.Kind.SAY, "Please begin this step again: `labctl lesson retry`.");
         seat.inbox.add(request.withRetryOf(seat.entry.at().lesson()), clock.millis());
     }
 
@@ -279,9 +279,9 @@ public final class RoomRoster {
     }
 
     /** Numbers follow the clock, so that they go on rising after a restart. */
-    private TeacherNotice notice(TeacherNotice.Kind kind, String text) {
+    private TrainerNotice notice(TrainerNotice.Kind kind, String text) {
         lastNotice = Math.max(lastNotice + 1, clock.millis());
-        return new TeacherNotice(lastNotice, kind, text);
+        return new TrainerNotice(lastNotice, kind, text);
     }
 
     private static void unseat(Seat seat, String how, String reason) {

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 
 /** A queue of the notices that one seat has not acknowledged. */
 final class SeatInbox {
@@ -14,18 +14,18 @@ final class SeatInbox {
     /** A reset that arrives later would undo work that the trainer has not seen. */
     private static final Duration RESET_TTL = Duration.ofSeconds(30);
 
-    private record Sent(TeacherNotice notice, long when) {
+    private record Sent(TrainerNotice notice, long when) {
         boolean isStale(long now) {
             boolean deletesLab =
-                    notice.kind() == TeacherNotice.Kind.RESET || !notice.retry().isEmpty();
+                    notice.kind() == TrainerNotice.Kind.RESET || !notice.retry().isEmpty();
             return deletesLab && now - when > RESET_TTL.toMillis();
         }
     }
 
     private final Deque<Sent> waiting = new ArrayDeque<>();
-    private CompletableFuture<List<TeacherNotice>> listener = new CompletableFuture<>();
+    private CompletableFuture<List<TrainerNotice>> listener = new CompletableFuture<>();
 
-    void add(TeacherNotice notice, long now) {
+    void add(TrainerNotice notice, long now) {
         waiting.addLast(new Sent(notice, now));
         if (waiting.size() > MAX_NOTICES) {
             waiting.removeFirst();
@@ -34,7 +34,7 @@ final class SeatInbox {
     }
 
     /** Returns the next notices. A seat has one listener; the previous one completes empty. */
-    CompletableFuture<List<TeacherNotice>> listen(long after, long now) {
+    CompletableFuture<List<TrainerNotice>> listen(long after, long now) {
         release();
         listener = new CompletableFuture<>();
         waiting.removeIf(it -> it.notice().number() <= after);

@@ -28,7 +28,7 @@ final class ChangeRecorder {
 
     private volatile LiveLab lab;
 
-    /** Takes the baseline: what the set-up did is not the learner's. */
+    /** Takes the baseline: what the set-up did is not the participant's. */
     ChangeRecorder(LiveLab lab, Path shopDir) throws InterruptedException {
         this.lab = lab;
         this.log = new ChangeLog(shopDir);

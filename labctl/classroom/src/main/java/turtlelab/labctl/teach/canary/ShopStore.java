@@ -25,7 +25,7 @@ public record ShopStore(NodeClient node) {
 
     /**
      * Whether the write was acknowledged. It is a transaction, so that every Put in a node's
-     * metrics is the learner's.
+     * metrics is the participant's.
      */
     public boolean put(String key, String value) {
         return node.call(it -> it.keys().commit(new RemoteTxn().put(key, value, 0)))

@@ -3,7 +3,7 @@ package turtlelab.labctl.teach.command;
 import java.util.List;
 import turtlelab.labctl.provider.CliSession;
 
-/** An in-process runner of the command lines that a learner types, or that a lesson or a button shows. */
+/** An in-process runner of the command lines that a participant types, or that a lesson or a button shows. */
 public interface CommandInterpreter {
     /** Runs labctl with the streams, folder and environment of this session, and returns its exit code. */
     int call(CliSession session, List<String> args);

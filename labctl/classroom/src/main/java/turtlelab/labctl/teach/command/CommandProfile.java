@@ -2,7 +2,7 @@ package turtlelab.labctl.teach.command;
 
 /** Who runs a command, which decides the columns of the allow list that apply. */
 public enum CommandProfile {
-    /** A learner types it into the command box, perhaps on a machine that others share. */
+    /** A participant types it into the command box, perhaps on a machine that others share. */
     SEAT,
     /** A lesson or an incident runs it. Counts and durations are up to the author. */
     LESSON

@@ -6,7 +6,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.provider.LabFinder;
 
-/** The place where a learner works: a folder that may have a lab, and an interpreter for the lines typed there. */
+/** The place where a participant works: a folder that may have a lab, and an interpreter for the lines typed there. */
 public record LabWorkspace(LabFinder finder, CommandInterpreter interpreter) {
     /** The workspace of another session, such as a hosted seat's. */
     public LabWorkspace in(CliSession session) {

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
-import turtlelab.classroom.room.learner.RoomLearner;
 import turtlelab.classroom.room.message.RoomAddress;
+import turtlelab.classroom.room.participant.RoomParticipant;
 import turtlelab.labctl.teach.command.LabWorkspace;
 
 /**
@@ -13,7 +13,7 @@ import turtlelab.labctl.teach.command.LabWorkspace;
  *
  * @param folder holds a folder for each seat
  * @param pack the agenda's own lessons, of which each seat gets a copy
- * @param learners makes the view of a seat's progress that the room gets
+ * @param participants makes the view of a seat's progress that the room gets
  */
 public record HostSettings(
         Path folder,
@@ -22,4 +22,4 @@ public record HostSettings(
         int maxSeats,
         Duration idleAfter,
         Optional<Path> pack,
-        Function<LabWorkspace, RoomLearner> learners) {}
+        Function<LabWorkspace, RoomParticipant> participants) {}

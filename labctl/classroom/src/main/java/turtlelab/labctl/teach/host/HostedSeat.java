@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import turtlelab.classroom.action.SeatOverview;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.classroom.page.ViewBackend;
-import turtlelab.classroom.room.learner.SeatClient;
 import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.participant.SeatClient;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.FileTree;
@@ -23,7 +23,7 @@ import turtlelab.labctl.teach.view.ViewSession;
 
 /**
  * One participant's seat: a folder with a lab, and its view while a page is open. It reports to the
- * room like any learner.
+ * room like any participant.
  */
 final class HostedSeat {
     /** A page asks at least every ten seconds. */

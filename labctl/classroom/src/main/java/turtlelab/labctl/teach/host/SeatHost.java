@@ -18,15 +18,15 @@ import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import turtlelab.classroom.host.SeatDirectory;
 import turtlelab.classroom.page.ViewBackend;
-import turtlelab.classroom.room.learner.RoomLearner;
-import turtlelab.classroom.room.learner.RoomMembership;
-import turtlelab.classroom.room.learner.SeatClient;
-import turtlelab.classroom.room.learner.SeatFolder;
-import turtlelab.classroom.room.learner.SeatSession;
 import turtlelab.classroom.room.message.PrivateJsonFile;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
+import turtlelab.classroom.room.participant.RoomMembership;
+import turtlelab.classroom.room.participant.RoomParticipant;
+import turtlelab.classroom.room.participant.SeatClient;
+import turtlelab.classroom.room.participant.SeatFolder;
+import turtlelab.classroom.room.participant.SeatSession;
 import turtlelab.classroom.web.WebException;
 import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Clock;
@@ -150,10 +150,10 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
 
     /** A seat that the trainer has dismissed, or the room has forgotten, is removed. */
     private void report(int number, HostedSeat seat, RoomMembership membership) throws InterruptedException {
-        var learner = new HostedLearner(
-                settings.learners().apply(seat.workspace()),
+        var participant = new HostedParticipant(
+                settings.participants().apply(seat.workspace()),
                 seatLinks.join().apply(seat.secrets().trainer()));
-        var session = new SeatSession(seatFolder(number), learner, time, InstantSource.system());
+        var session = new SeatSession(seatFolder(number), participant, time, InstantSource.system());
         while (true) {
             try {
                 var _ = session.runWithoutExpiry(membership, seat.room());
@@ -167,21 +167,21 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         seats.remove(number);
     }
 
-    private record HostedLearner(RoomLearner learner, String view) implements RoomLearner {
+    private record HostedParticipant(RoomParticipant participant, String view) implements RoomParticipant {
         @Override
         public SeatMessage.At progress() {
-            var at = learner.progress();
+            var at = participant.progress();
             return at.with(at.details().withView(view));
         }
 
         @Override
         public void show(String line) {
-            learner.show(line);
+            participant.show(line);
         }
 
         @Override
         public boolean reset(boolean onlyStep) {
-            return learner.reset(onlyStep);
+            return participant.reset(onlyStep);
         }
     }
 

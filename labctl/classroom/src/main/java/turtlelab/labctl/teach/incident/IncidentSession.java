@@ -25,7 +25,7 @@ import turtlelab.labctl.teach.lesson.IncidentExercise;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 import turtlelab.labctl.teach.lesson.LessonHost;
 
-/** A session of an open incident, with the operations available to the learner. */
+/** A session of an open incident, with the operations available to the participant. */
 public final class IncidentSession {
     /** How long the canary runs and downtime is counted. */
     static final Duration MAX_DURATION = Duration.ofHours(1);
@@ -82,7 +82,7 @@ public final class IncidentSession {
         return new AttemptRecord(attempt, millis, outages, steps, AttemptRecord.State.OPEN, 0);
     }
 
-    /** The report once the canary has seen the learner's last change. */
+    /** The report once the canary has seen the participant's last change. */
     private AttemptRecord finalReport() throws InterruptedException {
         long now = FaultStore.now();
         var live = host.existingLab();

@@ -12,7 +12,7 @@ import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.teach.command.CommandInterpreter;
 
-/** A runner of an exercise's labctl commands, without the learner's endpoints and credentials. */
+/** A runner of an exercise's labctl commands, without the participant's endpoints and credentials. */
 public record CapturingInvoker(CommandInterpreter invoker, CliSession session) {
     /** Runs a command with this standard input, and captures its output. */
     public LessonHost.CommandResult run(List<String> args, String input) {

@@ -28,7 +28,7 @@ public final class CommandCapture {
     /** The name of lessons among the readers of the {@link CommandLog}. */
     static final String READER = "lesson";
 
-    /** Set for nested commands, which the learner did not type. */
+    /** Set for nested commands, which the participant did not type. */
     static final String NESTED = "LABCTL_WITNESSED";
 
     private static final Set<String> IGNORED = Set.of("lesson", "view", "room", "help");

@@ -115,7 +115,7 @@ public final class IncidentExercise {
     }
 
     /**
-     * Runs the solution, and returns its failures. It goes on, as the learner may have done a part.
+     * Runs the solution, and returns its failures. It goes on, as the participant may have done a part.
      */
     public List<String> solve(Consumer<String> output) throws InterruptedException {
         var runner = new LessonLineRunner(host, checker, lesson, output, true);

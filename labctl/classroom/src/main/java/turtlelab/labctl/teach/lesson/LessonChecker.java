@@ -26,7 +26,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
 
-/** A checker that evaluates the current step against the lab and records the learner's progress. */
+/** A checker that evaluates the current step against the lab and records the participant's progress. */
 public final class LessonChecker {
     /** The key under which a lab stores the name of the lesson that created it. */
     static final String OWNER_KEY = "lesson";
@@ -81,7 +81,7 @@ public final class LessonChecker {
         return parsed.orElseThrow().getValue();
     }
 
-    /** Stores a change to the learner's progress. */
+    /** Stores a change to the participant's progress. */
     public LessonSession update(LessonSession session, UnaryOperator<LessonProgress> change) {
         return session.with(store.change(session.progress(), change));
     }

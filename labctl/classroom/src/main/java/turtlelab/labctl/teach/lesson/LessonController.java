@@ -90,7 +90,7 @@ public final class LessonController {
         start(store.draft(), store.origin(), store.target(), replace, 1);
     }
 
-    /** Begins a step of the current lesson with a new lab, and keeps the learner's hints. */
+    /** Begins a step of the current lesson with a new lab, and keeps the participant's hints. */
     public void retry(LessonProgress earlier, int step, boolean replace) throws InterruptedException {
         start(store.draft(), store.origin(), store.target(), replace, step);
         store.progress().ifPresent(now -> store.change(now, it -> it.continuing(earlier)));
@@ -127,7 +127,7 @@ public final class LessonController {
                 .read().stream().filter(it -> it.kind() != Move.Kind.STEP).toList();
     }
 
-    /** A line may fail, since the learner may have skipped a step or done its work. */
+    /** A line may fail, since the participant may have skipped a step or done its work. */
     void beginStep(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var log = new MoveLog(host.folder().moves());
         var moves = new ArrayList<>(log.read());
@@ -160,7 +160,7 @@ public final class LessonController {
 
     /**
      * Runs a variant, and after a solution waits until the step is met. Continues after a failed
-     * line, since the learner may have done that part.
+     * line, since the participant may have done that part.
      *
      * @return the deviations from the solution
      */

@@ -21,18 +21,18 @@ public interface LessonHost {
 
     Optional<LiveLab> existingLab();
 
-    /** The lab that the learner's file describes. */
+    /** The lab that the participant's file describes. */
     LabSpec described();
 
     /** The lab of this folder, if it has machines of its own. */
     Optional<LiveLab> machines();
 
-    /** This lab in the learner's folder. */
+    /** This lab in the participant's folder. */
     LiveLab live(LabSpec lab);
 
-    /** Runs a labctl command against the learner's lab, capturing its output. */
+    /** Runs a labctl command against the participant's lab, capturing its output. */
     CommandResult run(List<String> args, String input);
 
-    /** Shows a progress line to the learner. */
+    /** Shows a progress line to the participant. */
     void showProgress(String line);
 }

@@ -34,7 +34,7 @@ import turtlelab.labctl.slowmotion.TimeController;
 
 /**
  * A builder of a lesson's start state. Its nodes are existing machines, or local processes whose
- * addresses, ports and heap come from the learner's lab file.
+ * addresses, ports and heap come from the participant's lab file.
  */
 record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -21,9 +21,9 @@ import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.ShellCommand;
 
 /**
- * A runner for a lesson's lines, which prints them as a learner would type them.
+ * A runner for a lesson's lines, which prints them as a participant would type them.
  *
- * @param isScript whether no learner paces the lines. A script waits for its placeholders, and
+ * @param isScript whether no participant paces the lines. A script waits for its placeholders, and
  *     repeats a client request that may have run into an election.
  */
 record LessonLineRunner(

@@ -71,7 +71,7 @@ record LessonServices(LabFolder folder) {
         FileTree.remove(home);
         try {
             Files.createDirectories(home);
-            // A lab file of its own, or it would take the learner's for its lab.
+            // A lab file of its own, or it would take the participant's for its lab.
             Files.writeString(home.resolve(LabFile.NAME), "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -97,7 +97,7 @@ record LessonServices(LabFolder folder) {
         }
     }
 
-    /** A labctl process on the learner's seat. */
+    /** A labctl process on the participant's seat. */
     ShellCommand command(List<String> args) {
         var seat = folder.seat().map(Seat::toString).orElse("");
         var command = ChildJvm.labctl(args);

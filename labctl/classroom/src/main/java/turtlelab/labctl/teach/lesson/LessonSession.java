@@ -68,7 +68,7 @@ public record LessonSession(
                         it.choices().stream().map(placeholders::expand).toList()));
     }
 
-    /** Whether the learner did something that only an undo or a retry takes back. */
+    /** Whether the participant did something that only an undo or a retry takes back. */
     public boolean isDeadEnd() {
         return unmet.stream().anyMatch(it -> it.contains(StepHistory.DEAD_END));
     }

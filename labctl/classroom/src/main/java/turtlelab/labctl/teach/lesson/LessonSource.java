@@ -26,7 +26,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.teach.command.ShortPaths;
 
-/** An event source that publishes the learner's progress. It checks the step when something has happened. */
+/** An event source that publishes the participant's progress. It checks the step when something has happened. */
 public final class LessonSource implements LabEventSource {
 
     private static final Duration BRIEF_SETUP = Duration.ofMillis(500);

@@ -5,7 +5,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EngineChoice;
 
 /**
- * Where a learner runs lessons.
+ * Where a participant runs lessons.
  *
  * @param choice for labs whose lesson does not choose an engine
  * @param onMachines whether the existing Vagrant machines are used

@@ -15,7 +15,7 @@ import turtlelab.common.base.Json;
  * step's solution, then with its wrong attempt and its alternative.
  *
  * @param labctl runs a command in a directory without a lab
- * @param output receives what a learner would see
+ * @param output receives what a participant would see
  * @param stage receives short progress messages
  */
 public record LessonVerifier(

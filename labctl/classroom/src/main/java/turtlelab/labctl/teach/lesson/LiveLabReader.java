@@ -38,7 +38,7 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
     /** The key that is written to measure the write latency. */
     static final String LATENCY_KEY = "lesson-probe";
 
-    /** A limit or lease ID that tells our requests from the learner's in the log. */
+    /** A limit or lease ID that tells our requests from the participant's in the log. */
     private static final int MARKER = 1_000_003;
 
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);

@@ -82,7 +82,7 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
                 case TIMEOUT ->
                     time.expireTimers(List.of(lab.spec().node(move.words().getFirst())));
                 case NEXT -> time.next();
-                // It may have failed for the learner too; only the state tells.
+                // It may have failed for the participant too; only the state tells.
                 case COMMAND -> runner.execute(new LessonLine.Run(move.words(), false, ""), progress);
                 case REQUEST -> {
                     return request(move, time);

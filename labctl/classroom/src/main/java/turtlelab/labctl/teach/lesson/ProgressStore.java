@@ -22,7 +22,7 @@ import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
- * The stored lesson state of one learner, in {@code .lab-lessons} beside the lab's directory
+ * The stored lesson state of one participant, in {@code .lab-lessons} beside the lab's directory
  * ({@code .lab-3-lessons} for a seat). It survives {@code down}. Several processes may use it at
  * once.
  */
@@ -45,7 +45,7 @@ public final class ProgressStore {
         this.path = path;
     }
 
-    /** The learner's progress; empty if no lesson is active. Contacts no node. */
+    /** The participant's progress; empty if no lesson is active. Contacts no node. */
     public Optional<LessonProgress> progress() {
         try {
             var text = read(PROGRESS);
@@ -55,7 +55,7 @@ public final class ProgressStore {
         }
     }
 
-    /** The trainer's notice, kept until the learner has read it and continued. */
+    /** The trainer's notice, kept until the participant has read it and continued. */
     public Optional<String> notice() {
         return read("notice");
     }
@@ -65,7 +65,7 @@ public final class ProgressStore {
         write("notice", text);
     }
 
-    /** Deletes the notice once the learner has read it and continued. */
+    /** Deletes the notice once the participant has read it and continued. */
     public void dropNotice() {
         FileTree.remove(path.resolve("notice"));
     }
@@ -101,7 +101,7 @@ public final class ProgressStore {
         }
     }
 
-    /** The files that change when the learner or the trainer acts, in any process. */
+    /** The files that change when the participant or the trainer acts, in any process. */
     public List<Path> listChangingFiles() {
         return List.of(path.resolve(PROGRESS), path.resolve("notice"), history().file());
     }

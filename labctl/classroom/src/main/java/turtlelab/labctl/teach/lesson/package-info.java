@@ -1,4 +1,4 @@
-/** Lessons in a lab: start states, cluster observation and the learner's progress. */
+/** Lessons in a lab: start states, cluster observation and the participant's progress. */
 @NullMarked
 package turtlelab.labctl.teach.lesson;
 

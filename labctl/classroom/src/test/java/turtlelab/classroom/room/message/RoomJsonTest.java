@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.classroom.room.learner.RoomMembership;
+import turtlelab.classroom.room.participant.RoomMembership;
 
 class RoomJsonTest {
     @ParameterizedTest
@@ -44,7 +44,7 @@ class RoomJsonTest {
     }
 
     @Test
-    void anOlderLearnerJoinsWithoutALabSeat() {
+    void anOlderParticipantJoinsWithoutALabSeat() {
         assertThat(RoomJson.read("{\"code\":\"A\",\"name\":\"\"}", SeatMessage.Join.class))
                 .isEqualTo(new SeatMessage.Join("A", "", 0));
     }

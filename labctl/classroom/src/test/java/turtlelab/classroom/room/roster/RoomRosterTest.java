@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 
 class RoomRosterTest {
     private static final SeatMessage.Help HAND = new SeatMessage.Help(true, "why?");
@@ -54,7 +54,7 @@ class RoomRosterTest {
         roster.help(ada, HAND);
         var waiting = roster.listen(ada, new SeatMessage.Listen(0));
         roster.say(1, "Count\nthe voters.");
-        assertThat(waiting.getNow(List.of())).extracting(TeacherNotice::text).containsExactly("Count the voters.");
+        assertThat(waiting.getNow(List.of())).extracting(TrainerNotice::text).containsExactly("Count the voters.");
         assertThat(room.notices(bob, 0)).isEmpty();
         assertThat(roster.rows()).noneMatch(RosterRow::hand);
     }
@@ -81,8 +81,8 @@ class RoomRosterTest {
         room.at(ada, 1, false, 0, 0);
         roster.reset(1);
         assertThat(room.notices(ada, 0))
-                .extracting(TeacherNotice::kind, TeacherNotice::text)
-                .containsExactly(tuple(TeacherNotice.Kind.RESET, "quorum"));
+                .extracting(TrainerNotice::kind, TrainerNotice::text)
+                .containsExactly(tuple(TrainerNotice.Kind.RESET, "quorum"));
 
         room.pass(Duration.ofSeconds(30));
         assertThat(room.notices(ada, 0)).isEmpty();
@@ -113,7 +113,7 @@ class RoomRosterTest {
 
         for (var token : List.of(early, room.join("Lee"))) {
             var notice = room.notices(token, 0).getFirst();
-            assertThat(notice.kind()).isEqualTo(TeacherNotice.Kind.SAY);
+            assertThat(notice.kind()).isEqualTo(TrainerNotice.Kind.SAY);
             assertThat(notice.text()).contains("`labctl lesson start quorum`");
         }
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 
 /** A roster with a manual clock and the lesson {@code quorum}: five minutes, three steps. */
 final class RosterFixture {
@@ -52,7 +52,7 @@ final class RosterFixture {
         return roster.rows().getFirst();
     }
 
-    List<TeacherNotice> notices(String token, long after) {
+    List<TrainerNotice> notices(String token, long after) {
         pass(Duration.ofMillis(500));
         return roster.listen(token, new SeatMessage.Listen(after)).getNow(List.of());
     }

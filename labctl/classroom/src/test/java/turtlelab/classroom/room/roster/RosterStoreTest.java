@@ -36,7 +36,7 @@ class RosterStoreTest {
     }
 
     @Test
-    void theFileIsTheTeachersAloneAndHoldsNoTokenOrAddress() throws IOException {
+    void theFileIsTheTrainersAloneAndHoldsNoTokenOrAddress() throws IOException {
         assertThat(Files.readString(file)).contains("Ada").doesNotContain(ada, "127.0.0.1");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }

@@ -34,7 +34,7 @@ class SeatHistoryTest {
     }
 
     @Test
-    void aLearnerInAnIncidentIsWorkingAndHasNoLessonToReset() {
+    void aParticipantInAnIncidentIsWorkingAndHasNoLessonToReset() {
         report(ada, "", incident(1, "open", 95));
         assertThat(room.first().state()).isEqualTo(RosterRow.State.WORKING);
         assertThatThrownBy(() -> room.roster.reset(1)).hasMessageContaining("not started a lesson");

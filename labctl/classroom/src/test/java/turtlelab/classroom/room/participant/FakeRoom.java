@@ -1,18 +1,18 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.classroom.room.message.RoomTransport;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Json;
 
 /** A fake transport that records requests and returns scripted responses. */
 final class FakeRoom implements RoomTransport {
     final List<String> heard = new CopyOnWriteArrayList<>();
-    volatile List<TeacherNotice> notices = List.of();
+    volatile List<TrainerNotice> notices = List.of();
     volatile boolean isGone;
     volatile int status = 200;
 
@@ -29,6 +29,6 @@ final class FakeRoom implements RoomTransport {
         if (status != 200) {
             throw new WebException(status, "no");
         }
-        return Json.write(new TeacherNotice.Batch(notices));
+        return Json.write(new TrainerNotice.Batch(notices));
     }
 }

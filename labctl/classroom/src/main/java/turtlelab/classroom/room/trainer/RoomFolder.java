@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.teacher;
+package turtlelab.classroom.room.trainer;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,9 +29,9 @@ public record RoomFolder(Path path) {
     }
 
     /** The room as it is now; empty when it is closed. */
-    public Optional<TeacherCommand.Shown> show() {
+    public Optional<TrainerCommand.Shown> show() {
         try {
-            return send(new TeacherCommand.Show(), TeacherCommand.Shown.class);
+            return send(new TrainerCommand.Show(), TrainerCommand.Shown.class);
         } catch (WebException _) { // our server was killed, and another one has its port
             return Optional.empty();
         }
@@ -43,14 +43,14 @@ public record RoomFolder(Path path) {
      * @return empty if the room is closed
      * @throws WebException if the room rejects it
      */
-    public <T> Optional<T> send(TeacherCommand command, Class<T> responseType) {
+    public <T> Optional<T> send(TrainerCommand command, Class<T> responseType) {
         return open().first(Open.class)
                 .flatMap(open -> post(open, command))
                 .map(json -> RoomJson.read(json, responseType));
     }
 
-    private static Optional<String> post(Open open, TeacherCommand command) {
-        var path = RoomRoutes.TERMINAL + TeacherCommand.name(command.getClass());
+    private static Optional<String> post(Open open, TrainerCommand command) {
+        var path = RoomRoutes.TERMINAL + TrainerCommand.name(command.getClass());
         try {
             var transport = RoomTransport.to(RoomAddress.parse(open.address()));
             return Optional.of(transport.post(path, open.key(), Json.write(command)));

@@ -1,9 +1,9 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import turtlelab.classroom.room.message.SeatMessage;
 
-/** The only interface through which a room observes or affects a learner. */
-public interface RoomLearner {
+/** The only interface through which a room observes or affects a participant. */
+public interface RoomParticipant {
     /** Returns the current progress. */
     SeatMessage.At progress();
 

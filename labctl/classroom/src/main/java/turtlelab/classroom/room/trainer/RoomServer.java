@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.teacher;
+package turtlelab.classroom.room.trainer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +14,7 @@ import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 
-/** An open room: one port for the learners, the trainer's page and the trainer's terminal. */
+/** An open room: one port for the participants, the trainer's page and the trainer's terminal. */
 public final class RoomServer implements AutoCloseable {
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);

@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.teacher;
+package turtlelab.classroom.room.trainer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,11 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.classroom.room.learner.SeatClient;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
+import turtlelab.classroom.room.participant.SeatClient;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.common.base.Json;
@@ -70,14 +70,14 @@ class RoomServerTest {
         return new SeatClient(roomTransport, ticket.token());
     }
 
-    private static List<TeacherNotice> next(SeatClient seat) {
+    private static List<TrainerNotice> next(SeatClient seat) {
         return eventually("the seat has a notice", () -> seat.listen(0), notices -> !notices.isEmpty());
     }
 
     @Test
-    void fiftySeatsReportAndAllHearTheTeacher() throws Exception {
+    void fiftySeatsReportAndAllHearTheTrainer() throws Exception {
         var seated = new CountDownLatch(50);
-        var heard = new ArrayList<Future<List<TeacherNotice>>>();
+        var heard = new ArrayList<Future<List<TrainerNotice>>>();
         try (var seats = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 50; i++) {
                 var name = "learner " + i;
@@ -85,8 +85,8 @@ class RoomServerTest {
             }
             assertThat(seated.await(TestTimeouts.seconds(100), TimeUnit.SECONDS))
                     .isTrue();
-            assertThat(folder.send(new TeacherCommand.Say(RoomRoster.EVERYBODY, "Break."), TeacherCommand.Done.class))
-                    .contains(new TeacherCommand.Done(50));
+            assertThat(folder.send(new TrainerCommand.Say(RoomRoster.EVERYBODY, "Break."), TrainerCommand.Done.class))
+                    .contains(new TrainerCommand.Done(50));
         }
         assertThat(heard).allMatch(it -> it.resultNow().getFirst().text().equals("Break."));
         var rows = folder.show().orElseThrow().seats();
@@ -94,7 +94,7 @@ class RoomServerTest {
         assertThat(rows).extracting(RosterRow::name).doesNotHaveDuplicates();
     }
 
-    private List<TeacherNotice> attend(String name, CountDownLatch seated) throws IOException {
+    private List<TrainerNotice> attend(String name, CountDownLatch seated) throws IOException {
         SeatClient seat;
         try {
             seat = join(name);
@@ -118,7 +118,7 @@ class RoomServerTest {
         openAt(server.address());
         bob.send(AT);
         roomRoster.say(2, "after");
-        assertThat(bob.listen(last)).extracting(TeacherNotice::text).containsExactly("after");
+        assertThat(bob.listen(last)).extracting(TrainerNotice::text).containsExactly("after");
         assertThat(roomRoster.rows())
                 .extracting(RosterRow::seat, RosterRow::name, RosterRow::step)
                 .containsExactlyInAnyOrder(tuple(1, "Ada", 0), tuple(2, "Bob", 2));
@@ -129,7 +129,7 @@ class RoomServerTest {
         var seat = join("Ada").token();
         var page = server.page().getFragment().replace("token=", "");
         var own = server.address().url();
-        var say = Json.write(new TeacherCommand.Say(1, "hello"));
+        var say = Json.write(new TrainerCommand.Say(1, "hello"));
         var at = Json.write(AT);
 
         assertThat(status("/order/say", own, page, say)).isEqualTo(200);

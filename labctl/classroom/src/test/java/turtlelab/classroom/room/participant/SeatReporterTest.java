@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

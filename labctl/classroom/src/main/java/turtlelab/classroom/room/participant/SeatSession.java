@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -7,20 +7,20 @@ import java.util.Optional;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Clock;
 
-/** A learner's session in a room: it sends reports and receives notices until the seat ends. */
+/** A participant's session in a room: it sends reports and receives notices until the seat ends. */
 public final class SeatSession {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LISTEN_DELAY = Duration.ofMillis(500);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final SeatFolder folder;
-    private final RoomLearner learner;
+    private final RoomParticipant participant;
     private final Clock time;
     private final InstantSource wall;
 
-    public SeatSession(SeatFolder folder, RoomLearner learner, Clock time, InstantSource wall) {
+    public SeatSession(SeatFolder folder, RoomParticipant participant, Clock time, InstantSource wall) {
         this.folder = folder;
-        this.learner = learner;
+        this.participant = participant;
         this.time = time;
         this.wall = wall;
     }
@@ -28,7 +28,7 @@ public final class SeatSession {
     /**
      * Runs the session.
      *
-     * @return why the seat ended; empty if the learner left or rejoined
+     * @return why the seat ended; empty if the participant left or rejoined
      */
     public Optional<String> run(RoomMembership membership, SeatClient client) throws InterruptedException {
         return runUntil(membership.ends(), membership, client);
@@ -42,7 +42,7 @@ public final class SeatSession {
     private Optional<String> runUntil(Instant end, RoomMembership membership, SeatClient client)
             throws InterruptedException {
         var reporter = new SeatReporter(client, time);
-        var listener = new NoticeListener(client, learner, membership.mayReset());
+        var listener = new NoticeListener(client, participant, membership.mayReset());
         var thread = Thread.ofPlatform().daemon().name("room").start(() -> listen(listener, reporter));
         try {
             return report(end, membership, reporter);
@@ -59,7 +59,7 @@ public final class SeatSession {
             if (wall.instant().isAfter(end)) {
                 return Optional.of("your seat has ended (after %d hours)".formatted(RoomMembership.LIFETIME.toHours()));
             }
-            reporter.report(membership.shared(learner.progress()));
+            reporter.report(membership.shared(participant.progress()));
             if (reporter.isConnected()) {
                 folder.markReachable();
             } else {

@@ -1,27 +1,27 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import turtlelab.classroom.room.message.RoomText;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 import turtlelab.classroom.web.WebException;
 
-/** A listener that handles each trainer's notice once, as far as the learner has consented. */
+/** A listener that handles each trainer's notice once, as far as the participant has consented. */
 final class NoticeListener {
-    // The learner reads these as the trainer's words.
+    // The participant reads these as the trainer's words.
     private static final String REQUESTED = "Please restart this lesson: `labctl lesson reset`.";
     private static final String DONE = "I have reset this lesson for you.";
     private static final String RETRIED = "I have set this step up again for you.";
     private static final String FAILED = "I could not reset this lesson for you. Please try `labctl lesson reset`.";
 
     private final SeatClient client;
-    private final RoomLearner learner;
+    private final RoomParticipant participant;
     private final boolean mayReset;
     private long last;
 
-    NoticeListener(SeatClient client, RoomLearner learner, boolean mayReset) {
+    NoticeListener(SeatClient client, RoomParticipant participant, boolean mayReset) {
         this.client = client;
-        this.learner = learner;
+        this.participant = participant;
         this.mayReset = mayReset;
     }
 
@@ -37,25 +37,28 @@ final class NoticeListener {
         }
     }
 
-    private void handle(TeacherNotice notice) {
+    private void handle(TrainerNotice notice) {
         if (notice.number() <= last) {
             return;
         }
         last = notice.number();
         switch (notice.kind()) {
-            case SAY -> learner.show(retry(notice.retry()) ? RETRIED : RoomText.escape(notice.text()));
+            case SAY -> participant.show(retry(notice.retry()) ? RETRIED : RoomText.escape(notice.text()));
             case RESET -> reset(notice.text());
         }
     }
 
     private boolean retry(String lesson) {
-        return mayReset && !lesson.isEmpty() && lesson.equals(learner.progress().lesson()) && learner.reset(true);
+        return mayReset
+                && !lesson.isEmpty()
+                && lesson.equals(participant.progress().lesson())
+                && participant.reset(true);
     }
 
-    /** Ignored if the learner has moved on to another lesson. */
+    /** Ignored if the participant has moved on to another lesson. */
     private void reset(String lesson) {
-        if (!lesson.isEmpty() && lesson.equals(learner.progress().lesson())) {
-            learner.show(!mayReset ? REQUESTED : learner.reset(false) ? DONE : FAILED);
+        if (!lesson.isEmpty() && lesson.equals(participant.progress().lesson())) {
+            participant.show(!mayReset ? REQUESTED : participant.reset(false) ? DONE : FAILED);
         }
     }
 }

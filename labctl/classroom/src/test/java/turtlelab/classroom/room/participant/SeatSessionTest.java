@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,7 +50,7 @@ class SeatSessionTest {
             }
         };
         InstantSource wall = () -> Instant.EPOCH.plusNanos(hours.nanos());
-        return new SeatSession(folder, new FakeLearner(), time, wall).run(membership, room.client());
+        return new SeatSession(folder, new FakeParticipant(), time, wall).run(membership, room.client());
     }
 
     @Test
@@ -68,12 +68,12 @@ class SeatSessionTest {
     }
 
     @Test
-    void itEndsWhenTheTeacherEndsTheSeat() throws InterruptedException {
+    void itEndsWhenTheTrainerEndsTheSeat() throws InterruptedException {
         assertThat(attend(() -> room.status = SeatMessage.SEAT_GONE)).contains("no");
     }
 
     @Test
-    void itEndsWhenTheLearnerHasJoinedAnew() throws InterruptedException {
+    void itEndsWhenTheParticipantHasJoinedAnew() throws InterruptedException {
         var other = new RoomMembership("127.0.0.1", new SeatTicket(1, ""), "", true, 1, true);
         assertThat(attend(() -> folder.save(other))).isEmpty();
     }

@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,7 +9,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 
 /**
- * A reporter that sends the learner's progress on change and every five seconds. An unreachable
+ * A reporter that sends the participant's progress on change and every five seconds. An unreachable
  * room is retried every ten seconds for a minute, then every minute; it gets the current state, no
  * backlog.
  */

@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Clock;
 
 /**
- * A learner's seat and the consent given by joining.
+ * A participant's seat and the consent given by joining.
  *
  * @param name empty for none
  * @param mayReset whether the trainer's reset runs without asking
@@ -31,7 +31,7 @@ public record RoomMembership(
     /** One day of a class: tomorrow the same address may be a stranger's. */
     public static final Duration LIFETIME = Duration.ofHours(12);
 
-    /** The part of a report that the learner has agreed to share. */
+    /** The part of a report that the participant has agreed to share. */
     public SeatMessage.At shared(SeatMessage.At at) {
         return sharesDetails ? at : at.with(new SeatDetails());
     }

@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.room.message.PrivateJsonFile;
 
-/** The directory in which a learner's machine stores its room state. */
+/** The directory in which a participant's machine stores its room state. */
 public record SeatFolder(Path path) {
     /** The time since which the room has been unreachable. */
     record Unreachable(long since) {}

@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +8,7 @@ import turtlelab.classroom.room.message.RoomJson;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Json;
@@ -25,8 +25,8 @@ public record SeatClient(RoomTransport transport, String token) {
     }
 
     /** Long-polls for the notices after this one; empty on timeout. */
-    public List<TeacherNotice> listen(long after) throws IOException {
-        return RoomJson.read(post(new SeatMessage.Listen(after)), TeacherNotice.Batch.class)
+    public List<TrainerNotice> listen(long after) throws IOException {
+        return RoomJson.read(post(new SeatMessage.Listen(after)), TrainerNotice.Batch.class)
                 .notices();
     }
 

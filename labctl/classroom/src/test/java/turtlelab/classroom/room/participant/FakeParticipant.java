@@ -1,11 +1,11 @@
-package turtlelab.classroom.room.learner;
+package turtlelab.classroom.room.participant;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.classroom.room.message.SeatMessage;
 
-/** A fake learner in the lesson {@code quorum} that records calls. */
-final class FakeLearner implements RoomLearner {
+/** A fake participant in the lesson {@code quorum} that records calls. */
+final class FakeParticipant implements RoomParticipant {
     final List<String> told = new CopyOnWriteArrayList<>();
     int resets;
     int retries;

@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.teacher;
+package turtlelab.classroom.room.trainer;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
@@ -13,9 +13,9 @@ import turtlelab.classroom.room.roster.RosterCsv;
 import turtlelab.classroom.room.roster.RosterRow;
 
 /** A command from the trainer's page or terminal to the room. */
-public sealed interface TeacherCommand {
+public sealed interface TrainerCommand {
     /** All command types; the URL path of each is its name. */
-    List<Class<? extends TeacherCommand>> KINDS = List.of(
+    List<Class<? extends TrainerCommand>> KINDS = List.of(
             Show.class,
             Export.class,
             Say.class,
@@ -30,7 +30,7 @@ public sealed interface TeacherCommand {
     Object execute(RoomRoster roster, String address);
 
     /** The last part of its path. */
-    static String name(Class<? extends TeacherCommand> kind) {
+    static String name(Class<? extends TrainerCommand> kind) {
         return WireNames.of(kind);
     }
 
@@ -53,7 +53,7 @@ public sealed interface TeacherCommand {
 
     /** Requests the roster. */
     @JsonTypeName("show")
-    record Show() implements TeacherCommand {
+    record Show() implements TrainerCommand {
         @Override
         public Shown execute(RoomRoster roster, String address) {
             var link = roster.link();
@@ -71,7 +71,7 @@ public sealed interface TeacherCommand {
 
     /** Requests the roster as CSV. */
     @JsonTypeName("export")
-    record Export() implements TeacherCommand {
+    record Export() implements TrainerCommand {
         @Override
         public Exported execute(RoomRoster roster, String address) {
             return new Exported(RosterCsv.of(roster.rows()));
@@ -80,7 +80,7 @@ public sealed interface TeacherCommand {
 
     /** A message to one seat, or to {@link RoomRoster#EVERYBODY}. */
     @JsonTypeName("say")
-    record Say(int seat, String text) implements TeacherCommand {
+    record Say(int seat, String text) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             return new Done(roster.say(seat, text));
@@ -89,7 +89,7 @@ public sealed interface TeacherCommand {
 
     /** Offers a lesson or an incident to all seats. */
     @JsonTypeName("offer")
-    record Offer(String kind, String name, @EmptyIfAbsent String engine) implements TeacherCommand {
+    record Offer(String kind, String name, @EmptyIfAbsent String engine) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             return new Done(roster.offer(new RoomOffer(kind, name), engine));
@@ -98,7 +98,7 @@ public sealed interface TeacherCommand {
 
     /** Offers an item of the agenda; 0 is the next one. */
     @JsonTypeName("next")
-    record Next(int item) implements TeacherCommand {
+    record Next(int item) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             return new Done(roster.advance(item));
@@ -107,7 +107,7 @@ public sealed interface TeacherCommand {
 
     /** Asks one seat to restart its lesson. */
     @JsonTypeName("reset")
-    record Reset(int seat) implements TeacherCommand {
+    record Reset(int seat) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             roster.reset(seat);
@@ -117,7 +117,7 @@ public sealed interface TeacherCommand {
 
     /** Asks one seat to begin its step again. */
     @JsonTypeName("retry")
-    record Retry(int seat) implements TeacherCommand {
+    record Retry(int seat) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             roster.retry(seat);
@@ -127,7 +127,7 @@ public sealed interface TeacherCommand {
 
     /** Takes a hand down. */
     @JsonTypeName("lower")
-    record Lower(int seat) implements TeacherCommand {
+    record Lower(int seat) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             roster.lowerHand(seat);
@@ -137,7 +137,7 @@ public sealed interface TeacherCommand {
 
     /** Ends one seat, or those of {@link RoomRoster#EVERYBODY}. */
     @JsonTypeName("dismiss")
-    record Dismiss(int seat, String reason) implements TeacherCommand {
+    record Dismiss(int seat, String reason) implements TrainerCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             return new Done(roster.dismiss(seat, reason));

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonProgress;
-import turtlelab.classroom.room.learner.RoomLearner;
 import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.participant.RoomParticipant;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ExitCodes;
@@ -18,13 +18,13 @@ import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** An adapter that exposes this lab's lesson and incident to a room. */
-final class LessonLearner implements RoomLearner {
+final class LessonParticipant implements RoomParticipant {
     private static final int MAX_NOTICES = 3;
 
     private final LabWorkspace workspace;
     private final ProgressStore store;
 
-    LessonLearner(LabWorkspace workspace) {
+    LessonParticipant(LabWorkspace workspace) {
         this.workspace = workspace;
         store = new ProgressStore(workspace.folder());
     }
@@ -56,7 +56,7 @@ final class LessonLearner implements RoomLearner {
                 progress.map(it -> it.here().chosen()).orElse(0),
                 store.finished(),
                 new IncidentSource(workspace.folder())
-                        .current().map(LessonLearner::result).stream().toList());
+                        .current().map(LessonParticipant::result).stream().toList());
     }
 
     private static SeatDetails.IncidentResult result(LabEvent.Incident it) {

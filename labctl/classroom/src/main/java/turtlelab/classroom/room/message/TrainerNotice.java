@@ -9,26 +9,26 @@ import java.util.List;
  * @param text the message, or the lesson to reset
  * @param retry the lesson whose step a message asks to begin again; seats of earlier releases only show the message
  */
-public record TeacherNotice(
+public record TrainerNotice(
         long number, Kind kind, String text, @EmptyIfAbsent String retry) {
-    public TeacherNotice(long number, Kind kind, String text) {
+    public TrainerNotice(long number, Kind kind, String text) {
         this(number, kind, text, "");
     }
 
-    public TeacherNotice {
+    public TrainerNotice {
         text = RoomText.atMost(500, "the message", text);
     }
 
-    public TeacherNotice withRetryOf(String lesson) {
-        return new TeacherNotice(number, kind, text, lesson);
+    public TrainerNotice withRetryOf(String lesson) {
+        return new TrainerNotice(number, kind, text, lesson);
     }
 
-    /** The trainer can do nothing else to a learner. */
+    /** The trainer can do nothing else to a participant. */
     public enum Kind {
         SAY,
         RESET
     }
 
     /** The response to a long poll; empty on timeout. */
-    public record Batch(List<TeacherNotice> notices) {}
+    public record Batch(List<TrainerNotice> notices) {}
 }

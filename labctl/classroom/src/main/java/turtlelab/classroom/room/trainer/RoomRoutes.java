@@ -1,4 +1,4 @@
-package turtlelab.classroom.room.teacher;
+package turtlelab.classroom.room.trainer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.javalin.http.Context;
@@ -12,7 +12,7 @@ import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.message.RoomJson;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.message.TrainerNotice;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.web.WebException;
 import turtlelab.classroom.web.WebRoutes;
@@ -21,7 +21,7 @@ import turtlelab.common.base.Json;
 
 /**
  * The room's routes: seats send messages, and the trainer's page and labctl send commands. Even
- * reading the roster needs authorization, since learners on a shared machine reach loopback too.
+ * reading the roster needs authorization, since participants on a shared machine reach loopback too.
  *
  * @param key the token of the trainer's labctl
  * @param used called for each successful request
@@ -36,8 +36,8 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
         accept(routes, SeatMessage.At.class, roster::report);
         accept(routes, SeatMessage.Help.class, roster::help);
         accept(routes, SeatMessage.Leave.class, roster::leave);
-        for (var kind : TeacherCommand.KINDS) {
-            var name = TeacherCommand.name(kind);
+        for (var kind : TrainerCommand.KINDS) {
+            var name = TrainerCommand.name(kind);
             routes.change("/order/" + name, localOnly((body, http) -> execute(kind, body, http)));
             routes.call(
                     TERMINAL + name,
@@ -66,12 +66,12 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     }
 
     private Object listen(SeatMessage.Listen listen, Context http) {
-        return new TeacherNotice.Batch(roster.listen(WebRoutes.tokenOf(http), listen)
+        return new TrainerNotice.Batch(roster.listen(WebRoutes.tokenOf(http), listen)
                 .completeOnTimeout(List.of(), RoomTransport.LONG_POLL.toMillis(), TimeUnit.MILLISECONDS)
                 .join());
     }
 
-    private Object execute(Class<? extends TeacherCommand> kind, JsonNode body, Context http) {
+    private Object execute(Class<? extends TrainerCommand> kind, JsonNode body, Context http) {
         var request = http.req();
         var address = new RoomAddress(literal(request.getLocalAddr()), request.getLocalPort());
         return RoomJson.read(body, kind).execute(roster, address.toString());
