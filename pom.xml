@@ -91,12 +91,15 @@
     <axe.version>4.10.1</axe.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <commons-text.version>1.14.0</commons-text.version>
     <cucumber.version>7.31.0</cucumber.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <re2j.version>1.8</re2j.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
+    <guava.version>33.6.0-android</guava.version>
     <h2.version>2.4.240</h2.version>
+    <hamcrest.version>2.2</hamcrest.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <httpcore.version>5.4.4</httpcore.version>
     <jackson.version>2.23.0</jackson.version>
@@ -109,12 +112,14 @@
     <netty.version>4.2.21.Final</netty.version>
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.13.8</nullaway.version>
+    <opentest4j.version>1.3.0</opentest4j.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <protobuf.version>3.25.8</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <serenity.version>4.3.4</serenity.version>
+    <servlet.version>6.0.0</servlet.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <vertx.version>5.1.2</vertx.version>
@@ -335,6 +340,31 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.servlet</groupId>
+        <artifactId>jakarta.servlet-api</artifactId>
+        <version>${servlet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.opentest4j</groupId>
+        <artifactId>opentest4j</artifactId>
+        <version>${opentest4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
