@@ -99,6 +99,19 @@ class LabctlTestIT {
     }
 
     @Test
+    void anInvariantIsCheckedAgainAfterTheLastStep() throws Exception {
+        var result = lab.run(command("""
+                Scenario: Breaks it last
+                  Given a healthy lab of 1 turtle
+                  And I keep checking "test ! -e broken" in the background
+                  When I run "touch broken"
+                """) + " --no-html");
+
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(7);
+        assertThat(result.output()).contains("my.feature:4: ", "0 passed, 1 failed");
+    }
+
+    @Test
     void onlyAStrictRunFailsForAnExitOrASkip() throws Exception {
         var command = command("""
                                 @needs-review

@@ -11,6 +11,7 @@ import turtlelab.labctl.fault.FaultDiagnosis;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.MachineReset;
+import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.lab.LabSpec;
@@ -189,6 +190,11 @@ public final class LabProvider {
     public LabDiagnosis diagnose(LabStatus status) {
         boolean canAsk = status.reports().stream().noneMatch(NodeReport::hasLostMachine);
         return new FaultDiagnosis(lab, canAsk ? faults.active() : List.of()).diagnose(status);
+    }
+
+    /** The active faults, oldest first, without the hidden ones. */
+    public List<Fault> activeFaults() {
+        return faults.active();
     }
 
     /** The injector of the faults that the lab lists, guards and heals. */

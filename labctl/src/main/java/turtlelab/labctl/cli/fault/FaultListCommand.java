@@ -57,7 +57,7 @@ final class FaultListCommand implements Callable<Integer> {
 
     private List<String> active() {
         var lab = options.existing();
-        LabProvider.of(lab).faults().active().forEach(it -> all.add(FaultPrinter.json(it)));
+        LabProvider.of(lab).activeFaults().forEach(it -> all.add(FaultPrinter.json(it)));
         var lines = FaultPrinter.lines(lab);
         if (new IncidentStore(lab.folder()).isOpenInThisLab()) {
             return Stream.concat(lines.stream(), Stream.of(INCIDENT_NOTICE)).toList();

@@ -17,7 +17,7 @@ public final class FaultPrinter {
     /** A line for each active fault, and a warning if the fault daemon is not running. */
     public static List<String> lines(LiveLab lab) {
         var lines = new ArrayList<String>();
-        for (var fault : LabProvider.of(lab).faults().active()) {
+        for (var fault : LabProvider.of(lab).activeFaults()) {
             lines.add(fault.describe(FaultStore.now()));
         }
         if (lab.faultDaemon().hasDied()) {

@@ -155,7 +155,7 @@ public final class StatusPrinter {
     /** One object per node; what is not known is left out. */
     public static String json(LiveLab lab, LabStatus probe, List<NodeSpec> shown) {
         var nodes = JsonNodeFactory.instance.arrayNode();
-        var faults = LabProvider.of(lab).faults().active();
+        var faults = LabProvider.of(lab).activeFaults();
         var clockSpeed = lab.faultDaemon().pace();
         var settings = EffectiveSettings.of(lab, probe).byNode();
         var diagnosis = diagnose(lab, probe);

@@ -149,7 +149,7 @@ class RestartActionTest extends FakeLabFixture {
     @Test
     void aMemberWithoutARecentSnapshotPreventsTheUpgrade() throws Exception {
         up(3);
-        driver.data("turtle2").appliedIndex--;
+        driver.data("turtle2").appliedIndex = 10;
         assertFails(() -> roll("3.6.5"), "turtle2 took no Raft snapshot");
     }
 

@@ -122,7 +122,7 @@ class ClusterProbeTest extends FakeLabFixture {
         assertThat(status().report(node(3)).reason())
                 .endsWith("hash 1004 at revision 4, against hash 1005 at revision 5 on turtle1, turtle2");
 
-        driver.data("turtle3").appliedIndex--;
+        driver.data("turtle3").appliedIndex = 10;
         assertThat(new ClusterProbe(lab).compareHashes(status()).showsAgreement(status()))
                 .isTrue();
         driver.data("turtle3").hash = 2;

@@ -39,7 +39,7 @@ final class DiagnosisPoller {
         boolean isSuspect = isSuspect(nodes.values())
                 && lab.folder().creationTime().isEmpty()
                 && lab.faultDaemon().pace() == ClockSpeed.FULL
-                && provider.faults().active().isEmpty();
+                && provider.activeFaults().isEmpty();
         show(
                 isSuspect && wasSuspect ? provider.diagnose(new ClusterProbe(lab).probeRoles()) : LabDiagnosis.NONE,
                 nodes);

@@ -199,7 +199,7 @@ final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.N
 
     /** The page shows the list of {@code labctl fault list}, which also changes when a user starts a killed node. */
     private Duration publishFaults() {
-        var faults = LabProvider.of(lab).faults().active();
+        var faults = LabProvider.of(lab).activeFaults();
         journal.publish(
                 new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
         return ChangeWaiter.RESYNC_INTERVAL;
