@@ -40,10 +40,8 @@ public final class QuorumGuard {
         }
         return new Refused(
                 arithmetic,
-                now.down() > 0
-                        ? "bring %s back, or remove it first, or add the newcomer as a learner"
-                                .formatted(now.down() == 1 ? "the dead member" : "a dead member")
-                        : "add the newcomer as a learner");
+                "bring %s back, or remove it first, or add the newcomer as a learner"
+                        .formatted(now.down() == 1 ? "the dead member" : "a dead member"));
     }
 
     /** Whether a learner may be added: it does not vote, but only one may be pending. */
@@ -64,12 +62,8 @@ public final class QuorumGuard {
         var voters = now.count() + 1;
         var arithmetic = "%s. Promoted, %d voters need %d; %s voting."
                 .formatted(now, voters, Voters.quorum(voters), Voters.are(now.voting() + 1));
-        if (!now.hasQuorum()) {
-            return noQuorum(now);
-        }
-        return now.voting() + 1 >= Voters.quorum(voters)
-                ? new Allowed(arithmetic, Optional.empty())
-                : new Refused(arithmetic, "bring a dead member back first");
+        // The new voter is voting, and raises the quorum by one at most.
+        return now.hasQuorum() ? new Allowed(arithmetic, Optional.empty()) : noQuorum(now);
     }
 
     /** Whether a voter may be removed. */

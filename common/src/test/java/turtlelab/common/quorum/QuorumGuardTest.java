@@ -112,4 +112,18 @@ class QuorumGuardTest {
     void moreHealthyThanMembersIsRejected() {
         assertThatThrownBy(() -> new Voters(1, 0, 2)).isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void theArithmeticNamesTheRightNumbers() throws Exception {
+        assertThat(QuorumGuard.promote(Voters.of(3, 1)).toString()).contains("Promoted, 4 voters need 3; 3 are voting");
+        assertThat(QuorumGuard.remove(Voters.of(3, 1), false).toString()).contains("a member that is down: 2 voters");
+        assertThat(QuorumGuard.add(Voters.of(3, 1), 0, false).toString()).contains("bring the dead member back");
+        assertThat(new Voters(0, 3, 3).without(false)).isEqualTo(new Voters(0, 2, 2));
+    }
+
+    @Test
+    void onlyTheLastToleratedFailureIsWarnedOf() throws Exception {
+        assertThat(QuorumGuard.lose(Voters.of(5, 0), 1).toString()).doesNotContain("no further failure");
+        assertThat(QuorumGuard.lose(Voters.of(5, 0), 2).toString()).contains("no further failure");
+    }
 }

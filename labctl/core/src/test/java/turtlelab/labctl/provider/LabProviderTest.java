@@ -58,7 +58,7 @@ class LabProviderTest extends FakeLabFixture {
     void aPausedNodeIsStoppedButNotStarted() throws Exception {
         up(3);
         provider.node(node(2)).pause();
-        assertRefused(() -> provider.start(all()), "labctl resume turtle2");
+        assertRefused(() -> provider.start(all()), "turtle2 is paused: run `labctl resume turtle2`");
         kill(1, 3);
         provider.start(nodes(1));
         assertThat(output()).contains("1 of 3 members run");

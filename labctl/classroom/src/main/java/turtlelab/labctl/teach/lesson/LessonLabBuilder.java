@@ -192,14 +192,12 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         var initial = nodes.stream()
                 .filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty())
                 .toList();
-        InParallel.forEach(
-                nodes,
-                node -> LabProvider.of(lab)
-                        .node(node)
-                        .provision(
-                                initial.contains(node)
-                                        ? BootstrapConfig.newCluster(lab.spec().withNodes(initial), lab.driver())
-                                        : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
+        InParallel.forEach(nodes, node -> {
+            var bootstrap = initial.contains(node)
+                    ? BootstrapConfig.newCluster(lab.spec().withNodes(initial), lab.driver())
+                    : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders);
+            LabProvider.of(lab).node(node).provision(bootstrap);
+        });
     }
 
     private static Map<String, String> flags(LessonSetup lessonSetup, int index) {
