@@ -10,6 +10,7 @@ import turtlelab.common.fixture.ThoroughMode;
 
 /** A seeded source of damaged copies of valid input, for fuzzing parsers. */
 public final class ByteMutator {
+    private static final int FIRST_SEED = Integer.getInteger("fuzz.first", 0);
     private static final byte[] BOUNDARIES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff};
 
     private final SplittableRandom random;
@@ -30,7 +31,7 @@ public final class ByteMutator {
     public static void fuzz(List<byte[]> samples, int copies, Parser parser) {
         int count = ThoroughMode.times(copies, 50 * copies);
         int accepted = 0;
-        for (int seed = 0; seed < count; seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + count; seed++) {
             try {
                 accepted += parser.accepts(new ByteMutator(seed).mutate(samples.get(seed % samples.size()))) ? 1 : 0;
             } catch (Exception | AssertionError e) {

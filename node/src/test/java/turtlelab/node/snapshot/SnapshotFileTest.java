@@ -107,10 +107,11 @@ class SnapshotFileTest {
         var intact = ours ? SnapshotFixtures.of(SnapshotFixtures.restored(path)) : Files.readAllBytes(path);
         var bare = Arrays.copyOf(intact, intact.length - ChecksumPolicy.BYTES);
         Files.write(path, bare);
+        int first = Integer.getInteger("fuzz.first", 0);
         var seeds = ThoroughMode.times(500, 10_000);
         var refused = 0;
         try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
-            for (int seed = 0; seed < seeds; seed++) {
+            for (int seed = first; seed < first + seeds; seed++) {
                 file.write(damaged(bare, new SplittableRandom(seed)), 0);
                 refused += isRefused(path, seed) ? 1 : 0;
             }

@@ -23,6 +23,7 @@ import turtlelab.node.storage.files.ByteArrayType;
  * -Dstorage.seeds=500}.
  */
 class StorageCrashTest {
+    private static final int FIRST = Integer.getInteger("storage.first", 0);
     private static final int SEEDS = Integer.getInteger("storage.seeds", ThoroughMode.times(2, 4));
     private static final int RUNS = 4;
     private static final int STEPS = 30;
@@ -162,7 +163,7 @@ class StorageCrashTest {
     }
 
     private void runSeeds(Run run) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try {
                 random = new SplittableRandom(seed);
                 disk = new SimulatedFolder();

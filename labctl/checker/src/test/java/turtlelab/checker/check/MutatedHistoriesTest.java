@@ -23,7 +23,9 @@ import turtlelab.checker.result.Validity;
 
 /** Seeded tests that valid histories pass, and that each illegal change to one is detected. */
 class MutatedHistoriesTest {
-    private static final List<List<HistoryLine>> VALID = IntStream.range(0, Integer.getInteger("mutation.seeds", 12))
+    private static final int FIRST = Integer.getInteger("mutation.first", 0);
+    private static final int SEEDS = Integer.getInteger("mutation.seeds", 12);
+    private static final List<List<HistoryLine>> VALID = IntStream.range(FIRST, FIRST + SEEDS)
             .mapToObj(EpisodeGenerator::generate)
             .toList();
 

@@ -70,7 +70,8 @@ class SeededDamageIT {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, ThoroughMode.times(36, 900));
+        int first = Integer.getInteger("damage.first", 0);
+        return IntStream.range(first, first + Integer.getInteger("damage.seeds", ThoroughMode.times(36, 900)));
     }
 
     @ParameterizedTest

@@ -13,12 +13,13 @@ import turtlelab.common.fixture.LongTags;
 
 /** A simulation of the reconciler under host crashes, leader changes and invalid sizes. */
 class ReconcilerSimulationTest {
+    private static final long FIRST = Long.getLong("reconciler.first", 0);
     private static final long RUNS = 1_000;
 
     @Test
     void aThousandRunsKeepQuorumAndConverge() {
         var killed = new TreeSet<String>();
-        for (long seed = 0; seed < RUNS; seed++) {
+        for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
             killed.addAll(AutoClusterRun.of(seed, ReconcilerMutation.NONE).killed());
         }
         assertThat(killed)

@@ -34,7 +34,8 @@ class KeyIndexTest {
     private final KeyIndex index = new KeyIndex(bytes -> Arena.ofAuto().allocate(bytes));
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, ThoroughMode.times(1, 4));
+        long first = Long.getLong("fuzz.first", 1);
+        return LongStream.range(first, first + ThoroughMode.times(1, 4));
     }
 
     @ParameterizedTest(name = "seed {0}")
