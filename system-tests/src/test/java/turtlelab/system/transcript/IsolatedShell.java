@@ -93,6 +93,16 @@ final class IsolatedShell implements AutoCloseable {
         return new IsolatedShell(builder.redirectErrorStream(true).start(), timeout);
     }
 
+    /**
+     * Opens one without namespaces, for a host that has none. The caller must stop the daemons that it starts.
+     *
+     * @param timeout for each command
+     */
+    static IsolatedShell withoutNamespaces(Path folder, Duration timeout) throws IOException {
+        var builder = new ProcessBuilder("sh").directory(folder.toFile());
+        return new IsolatedShell(builder.redirectErrorStream(true).start(), timeout);
+    }
+
     private static ProcessBuilder isolated(String... command) {
         var words = new ArrayList<>(UNSHARE);
         words.addAll(List.of(command));
@@ -126,7 +136,9 @@ final class IsolatedShell implements AutoCloseable {
         } catch (InterruptedException _) { // the command finished in time
             return;
         }
+        var commands = shell.descendants().toList(); // without a PID namespace, they would keep the output open
         shell.destroyForcibly();
+        commands.forEach(ProcessHandle::destroyForcibly);
     }
 
     private Result read() throws IOException {

@@ -51,6 +51,10 @@ record ManualPage(String name, List<Exchange> exchanges) {
         return new ManualPage(name, List.copyOf(exchanges));
     }
 
+    String locationOf(Exchange exchange) {
+        return "%s:%d: $ %s".formatted(name, exchange.line(), exchange.command());
+    }
+
     private static int end(List<String> lines, int from, String fence) {
         int end = from;
         while (end < lines.size() && !lines.get(end).strip().equals(fence)) end++;

@@ -2,7 +2,6 @@ package turtlelab.system.transcript;
 
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import java.io.File;
 import java.io.IOException;
@@ -69,7 +68,7 @@ record ManualRunner(Path project, Path scratch) {
                 if (lacking.isEmpty()) {
                     execute(page, exchange, isolatedShell);
                 } else {
-                    System.err.printf("skipped: %s: %s%n", location(page, exchange), lacking.get());
+                    System.err.printf("skipped: %s: %s%n", page.locationOf(exchange), lacking.get());
                 }
             }
             assertThat(isolatedShell.exit())
@@ -81,30 +80,12 @@ record ManualRunner(Path project, Path scratch) {
     }
 
     private void execute(ManualPage page, Exchange exchange, IsolatedShell isolatedShell) throws IOException {
-        var expectedOutput = new ExpectedOutput(exchange.expected());
-        var result = BackgroundJob.isBackground(exchange.command())
-                ? new BackgroundJob(scratch).run(exchange.command(), expectedOutput, isolatedShell)
-                : isolatedShell.run("{ " + exchange.command() + "\n} </dev/null");
-        boolean isRight = expectedOutput.isUnspecified() ? result.succeeded() : expectedOutput.matches(result.text());
-        if (result.code().isEmpty() || !isRight) {
-            fail(
-                    "%s%n-- expected%n%s%n-- said%n%s",
-                    location(page, exchange), expected(expectedOutput), explained(result));
+        var check = new ExchangeCheck(page, exchange, TIMEOUT);
+        if (BackgroundJob.isBackground(exchange.command())) {
+            check.verify(new BackgroundJob(scratch).run(exchange.command(), check.expectedOutput(), isolatedShell));
+        } else {
+            check.runIn(isolatedShell);
         }
-    }
-
-    private static String location(ManualPage page, Exchange exchange) {
-        return "%s:%d: $ %s".formatted(page.name(), exchange.line(), exchange.command());
-    }
-
-    private static String expected(ExpectedOutput expectedOutput) {
-        return expectedOutput.isUnspecified() ? "[exit code 0]" : String.join("\n", expectedOutput.lines());
-    }
-
-    private static String explained(IsolatedShell.Result result) {
-        return result.code().isPresent()
-                ? result.toString()
-                : result + "[it had not ended after %d s]".formatted(TIMEOUT.toSeconds());
     }
 
     private Map<String, String> environment() {
