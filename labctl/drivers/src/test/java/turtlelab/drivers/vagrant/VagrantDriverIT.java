@@ -17,7 +17,7 @@ import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.SshShell;
 import turtlelab.drivers.machine.SystemdUnit;
 
-/** Tests that need no machine; {@code .ci/nspawn} and {@code .ci/vm} create real ones. */
+/** Tests that need no machine; {@code .ci/virtualbox} and {@code .ci/vm} create real ones. */
 class VagrantDriverIT {
 
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.0.0.13", "10.232.7.3");
