@@ -10,10 +10,6 @@ name=labctl
 main=${TURTLE_REHEARSAL:-turtlelab.labctl.cli.Labctl}
 # shellcheck source=/dev/null
 . "$home/bin/compilers"
-if [ -n "${short?}" ] && [ -e "$home/labctl-short.aot" ]; then
-    # shellcheck disable=SC2034 # jvm reads it
-    aot_name=labctl-short
-fi
 # shellcheck disable=SC2086,SC2154 # sourced flags, split on purpose
 set -- $compilers "$main" "$@"
 # shellcheck source=/dev/null

@@ -48,15 +48,11 @@ public final class LabctlAotTraining {
         labctl = new Labctl(Labctl.session(environment, folder));
     }
 
-    /** Exits the JVM, with status 0 if every command succeeded. {@code --short} trains the cache of short commands. */
+    /** Exits the JVM, with status 0 if every command succeeded. */
     public static void main(String[] args) throws IOException {
         var folder = Files.createTempDirectory("labctl-rehearsal");
         try {
-            if (List.of(args).contains("--short")) {
-                trainShortCommands(folder);
-            } else {
-                train(folder);
-            }
+            train(folder);
         } catch (IOException | InterruptedException | RuntimeException e) {
             System.err.println("AOT training failed: " + e);
             FileTree.remove(folder);
@@ -75,12 +71,11 @@ public final class LabctlAotTraining {
         try (var secured = HttpStubServer.secured(folder)) {
             probe(secured.url(), secured.tls());
         }
-        trainShortCommands(folder);
+        trainClientCommands(folder);
         new LabctlAotTraining(folder.resolve("lesson")).trainLab(folder.resolve("lesson"), true);
     }
 
-    /** The JVM loads every class of its cache at each start, so these commands leave out the view, TLS and lessons. */
-    private static void trainShortCommands(Path folder) throws IOException, InterruptedException {
+    private static void trainClientCommands(Path folder) throws IOException, InterruptedException {
         GrpcChannels.preload();
         LabFolder.preload();
         var training = new LabctlAotTraining(folder.resolve("stub"));
