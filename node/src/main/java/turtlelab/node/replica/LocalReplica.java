@@ -38,7 +38,6 @@ import turtlelab.node.state.mvcc.KvStore;
 import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
-import turtlelab.node.storage.UnfinishedChange;
 
 /**
  * The link between consensus and state on one member. As a {@link Replica} it gives every command
@@ -83,7 +82,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.settings = settings;
         this.commits = new CommitScheduler(storage, workers, time, settings.fatal());
         this.completions = new CompletionExecutor(workers);
-        this.limits = new KvStore.Limits(this::writePart, ReplicaSettings.MAX_RESPONSE_BYTES, new DirectMemory());
+        this.limits = new KvStore.Limits(ReplicaSettings.MAX_RESPONSE_BYTES, new DirectMemory());
         this.recovered = SnapshotConversions.appliedState(storage.metadata());
         this.applied = recovered;
         this.state = new CurrentState(load(storage));
@@ -344,12 +343,6 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
             commit();
             commits.close();
         }
-    }
-
-    /** Flushes in the middle of a large command. */
-    private void writePart(UnfinishedChange command) {
-        state.get().save();
-        commits.storage().commitPart(SnapshotConversions.mark(applied), command);
     }
 
     /** Commits the applied state with its log position and membership. Apply thread. */

@@ -74,8 +74,7 @@ public final class ReplicatedState implements StateView {
     /**
      * As {@link #open(Storage)}.
      *
-     * @param limits per-request limits; a partial flush must call {@link #save} first, and
-     *     represents the state before the current command
+     * @param limits per-request limits
      */
     public static ReplicatedState open(Storage storage, KvStore.Limits limits) {
         return open(storage, limits, LoadListener.NONE);

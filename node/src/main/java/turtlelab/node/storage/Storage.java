@@ -23,8 +23,7 @@ import turtlelab.node.storage.files.StateFolder;
  * {@link #commit} writes all tables and the {@link SnapshotMetadata} atomically and survives a
  * kill; {@link #sync} makes the last commit survive a power loss. Space that the last synced commit
  * needs is never overwritten ({@link SyncPins}), so recovery finds that commit or a newer one. A
- * change too large for memory is flushed in parts ({@link #commitPart}), which are rolled back on
- * open unless their commit followed.
+ * change of any size takes a bounded amount of heap ({@link DirtyPages}).
  *
  * <p>Threads: the apply thread changes and commits tables; one other thread calls {@code sync};
  * readers take a {@link #pin}, which also keeps a {@link #retire retired} file open for them.
@@ -42,7 +41,6 @@ public final class Storage implements AutoCloseable {
     private static final int FILL_RATE_PERCENT = 60;
     private static final int NEARLY_FULL_PERCENT = 95;
     private static final int REWRITE_STEP_BYTES = 1 << 20;
-    private static final long UNDO_STEP_BYTES = 4 << 20;
 
     /** MVStore requires a time limit for shrinking; {@link ChunkFile} ignores it. */
     private static final int UNUSED_TIME_LIMIT = 0;
@@ -53,6 +51,7 @@ public final class Storage implements AutoCloseable {
     private final MVStore store;
     private final StorageTable metaTable;
     private final SyncPins syncPins;
+    private final DirtyPages dirtyPages;
     private volatile long liveBytes;
     private volatile Optional<StateFileOrigin> provenance;
     private final AtomicInteger users = new AtomicInteger(1);
@@ -60,6 +59,7 @@ public final class Storage implements AutoCloseable {
     private Storage(@Nullable StorageLocation location, MVStore store, SnapshotMetadata found) {
         this.location = location;
         this.store = store;
+        this.dirtyPages = new DirtyPages(store);
         store.setVersionsToKeep(0);
         this.metaTable = metaTable(store);
         this.provenance = provenanceIn(metaTable);
@@ -120,7 +120,7 @@ public final class Storage implements AutoCloseable {
 
     /** The table of that name, created if absent. */
     public StorageTable table(String name) {
-        return new StorageTable(open(store, name));
+        return new StorageTable(open(store, name), dirtyPages::spillIfFull);
     }
 
     /** The metadata of the last commit. */
@@ -144,30 +144,21 @@ public final class Storage implements AutoCloseable {
         provenance = Optional.of(next);
     }
 
-    /** Bytes of changes that no commit has written yet. */
+    /** Bytes of the pages that have changed since the last commit. */
     public long uncommittedBytes() {
-        return store.getUnsavedMemory();
+        return dirtyPages.bytes();
     }
 
     /** Atomically writes all changes and the metadata. Apply thread. */
     public void commit(SnapshotMetadata metadata) {
-        metaTable.remove(UNFINISHED_KEY);
         putMetadata(metadata);
         commitAsIs();
         syncPins.committed(metadata);
     }
 
-    /**
-     * Flushes in the middle of a change that is too large for memory. After a crash the change is
-     * rolled back; to readers of the open file its parts look like any uncommitted data. The next
-     * {@link #commit} completes it. Apply thread.
-     *
-     * @param before the metadata before this change
-     */
-    public void commitPart(SnapshotMetadata before, UnfinishedChange change) {
-        metaTable.put(UNFINISHED_KEY, change.encoded());
-        putMetadata(before);
-        commitAsIs();
+    /** Writes the changed pages without committing them, as the tables do when there are too many. */
+    void spill() {
+        dirtyPages.spill();
     }
 
     private void putMetadata(SnapshotMetadata metadata) {
@@ -175,7 +166,7 @@ public final class Storage implements AutoCloseable {
         metaTable.put(METADATA_KEY, metadata.encoded());
     }
 
-    /** Rolls back an incomplete change, in bounded memory. */
+    /** Rolls back a change of which release 0.3.0 or an earlier one has committed only a part. */
     private void undoUnfinished() {
         var note = metaTable.get(UNFINISHED_KEY);
         if (note == null) {
@@ -185,9 +176,6 @@ public final class Storage implements AutoCloseable {
         var table = table(change.table());
         for (var entries = table.from(change.from()); entries.next(); ) {
             table.remove(entries.key());
-            if (uncommittedBytes() >= UNDO_STEP_BYTES) {
-                commitAsIs();
-            }
         }
         metaTable.remove(UNFINISHED_KEY);
         commitAsIs();
@@ -195,11 +183,7 @@ public final class Storage implements AutoCloseable {
 
     /** Commits all changes without updating the metadata. */
     void commitAsIs() {
-        if (store.getFileStore() instanceof ChunkFile file) {
-            file.commit();
-        } else {
-            store.commit();
-        }
+        dirtyPages.commit();
         liveBytes = size().inUse();
     }
 
@@ -331,7 +315,7 @@ public final class Storage implements AutoCloseable {
     }
 
     static StorageTable metaTable(MVStore store) {
-        return new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
+        return new StorageTable(open(store, INTERNAL_PREFIX + "meta"), () -> {});
     }
 
     static Optional<StateFileOrigin> provenanceIn(StorageTable meta) {

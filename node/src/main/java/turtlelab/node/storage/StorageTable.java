@@ -13,10 +13,15 @@ import turtlelab.node.base.Bytes;
  * the next {@link Storage#commit commit}, all tables together.
  */
 public final class StorageTable {
-    private final MVMap<byte[], byte[]> map;
+    /** A page has at most 48 rows, so it stays small if its values are no larger than this. */
+    private static final int SMALL_VALUE_BYTES = 1024;
 
-    StorageTable(MVMap<byte[], byte[]> map) {
+    private final MVMap<byte[], byte[]> map;
+    private final Runnable afterChange;
+
+    StorageTable(MVMap<byte[], byte[]> map, Runnable afterChange) {
         this.map = map;
+        this.afterChange = afterChange;
     }
 
     /** The value of a key, or null. */
@@ -29,7 +34,13 @@ public final class StorageTable {
      * Sets a key. Keys that come in ascending order cost least: they fill pages from left to right.
      */
     public void put(Bytes key, Bytes value) {
-        map.put(key.raw(), value.raw());
+        var replaced = map.put(key.raw(), value.raw());
+        if (replaced != null && value.length() > Math.max(replaced.length, SMALL_VALUE_BYTES)) {
+            // MVStore splits a page only on an insertion, so growing values would stay in one page.
+            map.remove(key.raw());
+            map.put(key.raw(), value.raw());
+        }
+        afterChange.run();
     }
 
     /** A lookup of existing keys in the current content, valid while the caller holds its pin. */
@@ -41,6 +52,7 @@ public final class StorageTable {
     /** Removes a key, if it is there. */
     public void remove(Bytes key) {
         map.remove(key.raw());
+        afterChange.run();
     }
 
     public void clear() {

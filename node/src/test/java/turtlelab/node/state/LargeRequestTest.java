@@ -3,7 +3,6 @@ package turtlelab.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,34 +13,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.mvcc.KeyRange;
-import turtlelab.node.state.mvcc.KvStore;
 import turtlelab.node.state.mvcc.Operation;
-import turtlelab.node.state.mvcc.index.KeyAllocator;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
-import turtlelab.node.storage.UnfinishedChange;
 
 /**
- * Tests of a request whose changes exceed the heap limit: it is flushed in parts, and a crash
- * between any two leaves no trace of it.
+ * Tests of a request whose changes exceed the heap limit: they are spilled to the file, and a crash
+ * before the commit leaves no trace of it.
  */
 class LargeRequestTest {
     private static final int KEYS = 1_500;
-    private static final long MAX_HELD = 14 << 20;
     private static final SnapshotMetadata BEFORE = new SnapshotMetadata(100, 1, Bytes.utf8("members"));
     private static final KeyRange ALL = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
 
     @TempDir
     private Path folder;
 
-    private final List<Path> copies = new ArrayList<>();
     private Storage storage;
     private ReplicatedState state;
 
     @BeforeEach
     void open() throws IOException {
         storage = Storage.open(folder.resolve("state.mv"));
-        state = ReplicatedState.open(storage, new KvStore.Limits(this::write, Long.MAX_VALUE, KeyAllocator.HEAP));
+        state = ReplicatedState.open(storage);
     }
 
     @AfterEach
@@ -61,13 +55,10 @@ class LargeRequestTest {
         assertNothingIsLeftOf(new Command.RevokeLease(1));
     }
 
-    /** Each lease has its own revision, so those already revoked need not be revoked again. */
     @Test
-    void expiryOfManyLeasesResumesAfterACrash() throws IOException {
+    void theExpiryOfManyLeasesIsAtomic() throws IOException {
         fill(3);
-        apply(new Command.ExpireLeases(List.of(1L, 2L, 3L), 1));
-        assertThat(state.leases().count()).isZero();
-        assertDoneAgain(new Command.ExpireLeases(List.of(1L, 2L, 3L), 1));
+        assertNothingIsLeftOf(new Command.ExpireLeases(List.of(1L, 2L, 3L), 1));
     }
 
     /** The request is small, and what it writes is not. */
@@ -87,28 +78,19 @@ class LargeRequestTest {
     private void assertNothingIsLeftOf(Command command) throws IOException {
         state.publish(BEFORE.index());
         var before = state.hash();
+        long fileBytes = storage.size().allocated();
         apply(command);
-        for (var copy : copies) {
-            try (var crashed = Storage.open(copy)) {
-                assertThat(crashed.metadata()).isEqualTo(BEFORE);
-                assertThat(ReplicatedState.open(crashed).hash()).isEqualTo(before);
-            }
-        }
-        assertDoneAgain(command);
-    }
-
-    private void assertDoneAgain(Command command) throws IOException {
         state.publish(BEFORE.index() + 1);
-        assertThat(copies).isNotEmpty();
-        assertThat(storage.uncommittedBytes()).isLessThan(MAX_HELD);
-        for (var copy : copies) {
-            try (var crashed = Storage.open(copy)) {
-                var again = ReplicatedState.open(crashed);
-                again.apply(command, 1);
-                again.publish(BEFORE.index() + 1);
-                assertThat(again.hash()).isEqualTo(state.hash());
-                assertThat(again.kv().revision()).isEqualTo(state.kv().revision());
-            }
+        assertThat(storage.size().allocated()).as("changes were spilled").isGreaterThan(fileBytes);
+
+        try (var crashed = Storage.open(Files.copy(folder.resolve("state.mv"), folder.resolve("copy")))) {
+            var again = ReplicatedState.open(crashed);
+            assertThat(crashed.metadata()).isEqualTo(BEFORE);
+            assertThat(again.hash()).isEqualTo(before);
+            again.apply(command, 1);
+            again.publish(BEFORE.index() + 1);
+            assertThat(again.hash()).isEqualTo(state.hash());
+            assertThat(again.kv().revision()).isEqualTo(state.kv().revision());
         }
     }
 
@@ -130,18 +112,5 @@ class LargeRequestTest {
 
     private void apply(Command command) {
         state.apply(command, 1);
-    }
-
-    /** Flushes as a replica does, and saves what a crash would leave. */
-    private void write(UnfinishedChange command) {
-        assertThat(storage.uncommittedBytes()).isLessThan(MAX_HELD);
-        state.save();
-        storage.commitPart(BEFORE, command);
-        var copy = folder.resolve("copy" + copies.size());
-        try {
-            copies.add(Files.copy(folder.resolve("state.mv"), copy));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

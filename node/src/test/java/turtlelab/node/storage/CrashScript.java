@@ -83,15 +83,15 @@ final class CrashScript {
         committed = index;
     }
 
-    /** An entry that is flushed in parts, after all existing keys. */
+    /** An entry that is spilled in parts, and also changes an existing key. */
     private void largeEntry() {
         var first = Bytes.utf8("%08d".formatted(index));
         for (int part = random.nextInt(1, 4); part > 0; part--) {
             for (int i = 0; i < 20; i++) {
                 put(LARGE, Bytes.utf8(first.utf8() + "-" + part + "-" + i), 100);
             }
-            storage.commitPart(metadata(), new UnfinishedChange(LARGE, first));
-            committed = index;
+            put("t0", Bytes.utf8("k" + part), 100);
+            storage.spill();
             if (random.nextInt(4) == 0) {
                 durable = storage.sync().index();
             }

@@ -24,7 +24,6 @@ import turtlelab.node.state.mvcc.index.KeyHistory;
 import turtlelab.node.state.mvcc.index.KeyIndex;
 import turtlelab.node.state.mvcc.index.KeyMemory;
 import turtlelab.node.state.mvcc.index.PackedRevision;
-import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.StorageTable;
 
@@ -67,13 +66,12 @@ public final class KvStore {
     /**
      * The store's memory limits.
      *
-     * @param partialFlush flushes a request's changes when they grow too large
      * @param maxResponseBytes the limit on keys and values in one response
      * @param keyAllocator allocates memory for long keys
      */
-    public record Limits(PartialFlush partialFlush, long maxResponseBytes, KeyAllocator keyAllocator) {
+    public record Limits(long maxResponseBytes, KeyAllocator keyAllocator) {
         /** No leases. */
-        public static final Limits NONE = new Limits(PartialFlush.NONE, Long.MAX_VALUE, KeyAllocator.HEAP);
+        public static final Limits NONE = new Limits(Long.MAX_VALUE, KeyAllocator.HEAP);
     }
 
     /** A lease lookup, and a listener for the keys attached to leases. Apply thread. */
@@ -97,7 +95,7 @@ public final class KvStore {
         this.limits = limits;
         this.meta = storage.table(META);
         this.index = new KeyIndex(limits.keyAllocator);
-        this.revisionTable = new RevisionTable(storage, REVISIONS, limits.partialFlush);
+        this.revisionTable = new RevisionTable(storage.table(REVISIONS));
         this.sources = new KvReader.Sources(index, revisionTable, counts);
         this.compaction = new KvCompaction(index, revisionTable, storage::uncommittedBytes);
         this.hasher = new KvHasher(index, revisionTable);

@@ -6,21 +6,14 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.base.HeapShares;
 import turtlelab.node.state.mvcc.index.PackedRevision;
-import turtlelab.node.storage.PartialFlush;
-import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.StorageTable;
-import turtlelab.node.storage.UnfinishedChange;
 
 /**
  * The table of all key versions, appended in revision order.
  *
  * <p>The table key is the first 62 bits of a version's {@link PackedRevision packed revision}. The
  * value is: kind, key and, for a put, create revision, version, lease and value.
- *
- * <p>A request is one revision, however much it writes. Changes are flushed to disk whenever they
- * grow too large for the heap, even in the middle of a request.
  */
 final class RevisionTable {
     private static final byte PUT = 1;
@@ -28,20 +21,10 @@ final class RevisionTable {
     private static final int MAX_SCANNED = 4096;
     private static final long PAGE_BYTES = 256 * 1024;
 
-    /** Above the replica's commit threshold, so that partial flushes are rare. */
-    private static final long MAX_UNFLUSHED_BYTES = HeapShares.UNCOMMITTED * 3 / 2;
-
-    private final Storage storage;
-    private final String name;
     private final StorageTable table;
-    private final PartialFlush partialFlush;
 
-    /** The table of that name in a storage. */
-    RevisionTable(Storage storage, String name, PartialFlush partialFlush) {
-        this.storage = storage;
-        this.name = name;
-        this.table = storage.table(name);
-        this.partialFlush = partialFlush;
+    RevisionTable(StorageTable table) {
+        this.table = table;
     }
 
     /** The packed revision of an entry of the table. */
@@ -50,11 +33,11 @@ final class RevisionTable {
     }
 
     void appendPut(long packed, KeyValue keyValue) {
-        append(packed, put(keyValue));
+        table.put(tableKey(packed), put(keyValue));
     }
 
     void appendDeletion(long packed, Bytes key) {
-        append(packed, deletion(key));
+        table.put(tableKey(packed), deletion(key));
     }
 
     static Bytes put(KeyValue keyValue) {
@@ -79,14 +62,6 @@ final class RevisionTable {
                 ByteBuffer.allocate(1 + varBytes(key.length()) + key.length()).put(DELETION);
         putVar(buffer, key.length());
         return Bytes.wrap(buffer.put(key.raw()).array());
-    }
-
-    private void append(long packed, Bytes version) {
-        table.put(tableKey(packed), version);
-        if (storage.uncommittedBytes() >= MAX_UNFLUSHED_BYTES) {
-            partialFlush.write(new UnfinishedChange(
-                    name, tableKey(PackedRevision.revision(PackedRevision.mainOf(packed), 0, false))));
-        }
     }
 
     void remove(long packed) {

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.mvcc.index.KeyAllocator;
-import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
@@ -121,7 +120,7 @@ class KvModelTest {
 
     private static KvStore open(Storage storage) {
         KeyAllocator room = bytes -> MemorySegment.ofArray(new byte[bytes]);
-        var limits = new KvStore.Limits(PartialFlush.NONE, Long.MAX_VALUE, room);
+        var limits = new KvStore.Limits(Long.MAX_VALUE, room);
         return KvStore.open(storage, KvStore.LeaseTracker.NONE, limits);
     }
 }

@@ -20,7 +20,6 @@ import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.mvcc.index.KeyAllocator;
-import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
@@ -138,7 +137,7 @@ class KvStoreTest {
     @Test
     void aCompactionFreesTheMemoryOfLongKeysThoughAFewStay() {
         KeyAllocator room = bytes -> MemorySegment.ofArray(new byte[bytes]);
-        var limits = new KvStore.Limits(PartialFlush.NONE, Long.MAX_VALUE, room);
+        var limits = new KvStore.Limits(Long.MAX_VALUE, room);
         var store = KvStore.open(Storage.inMemory(), KvStore.LeaseTracker.NONE, limits);
         var start = "k".repeat(500);
         for (int i = 0; i < 20_000; i++) {

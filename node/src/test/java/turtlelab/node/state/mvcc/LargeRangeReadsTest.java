@@ -3,12 +3,10 @@ package turtlelab.node.state.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -17,11 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.storage.CountingFolder;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
-import turtlelab.node.storage.files.StateFile;
-import turtlelab.node.storage.files.StateFolder;
 
 /** Tests the cost of a range whose keys were written in random order and exceed the page cache. */
 class LargeRangeReadsTest {
@@ -35,7 +32,8 @@ class LargeRangeReadsTest {
 
     @Test
     void itTakesFarFewerReadsThanItHasKeys() throws IOException {
-        try (var storage = Storage.open(new CountingFolder(new DiskFolder(folder), reads), "state.mv")) {
+        try (var storage =
+                Storage.open(new CountingFolder(new DiskFolder(folder), reads, new AtomicLong()), "state.mv")) {
             var store = KvStore.open(storage);
             var numbers = IntStream.range(0, KEYS).boxed().collect(Collectors.toCollection(ArrayList::new));
             Collections.shuffle(numbers, new Random(1));
@@ -61,67 +59,6 @@ class LargeRangeReadsTest {
                 assertThat(next).isEqualTo(KEYS);
             }
             assertThat(reads.get()).isStrictlyBetween(0L, KEYS / 6L);
-        }
-    }
-
-    private record CountingFolder(StateFolder real, AtomicLong reads) implements StateFolder {
-        @Override
-        public String describe(String name) {
-            return real.describe(name);
-        }
-
-        @Override
-        public List<String> list() throws IOException {
-            return real.list();
-        }
-
-        @Override
-        public StateFile open(String name) throws IOException {
-            return new CountingFile(real.open(name), reads);
-        }
-
-        @Override
-        public void rename(String from, String to) throws IOException {
-            real.rename(from, to);
-        }
-
-        @Override
-        public void delete(String name) throws IOException {
-            real.delete(name);
-        }
-
-        @Override
-        public void sync() {}
-    }
-
-    private record CountingFile(StateFile real, AtomicLong reads) implements StateFile {
-        @Override
-        public long size() throws IOException {
-            return real.size();
-        }
-
-        @Override
-        public void read(long position, ByteBuffer into) throws IOException {
-            reads.incrementAndGet();
-            real.read(position, into);
-        }
-
-        @Override
-        public void write(long position, ByteBuffer bytes) throws IOException {
-            real.write(position, bytes);
-        }
-
-        @Override
-        public void truncate(long size) throws IOException {
-            real.truncate(size);
-        }
-
-        @Override
-        public void sync() {}
-
-        @Override
-        public void close() throws IOException {
-            real.close();
         }
     }
 }

@@ -12,7 +12,6 @@ import turtlelab.node.state.Rejection;
 import turtlelab.node.state.mvcc.RangeOptions.SortOrder;
 import turtlelab.node.state.mvcc.RangeOptions.SortTarget;
 import turtlelab.node.state.mvcc.index.KeyAllocator;
-import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.Storage;
 
 /** Tests of sorted and filtered ranges on a store much larger than the response limit. */
@@ -24,9 +23,7 @@ class RangeSelectorTest {
     private static final int KEYS = 150;
 
     private final KvStore store = KvStore.open(
-            Storage.inMemory(),
-            KvStore.LeaseTracker.NONE,
-            new KvStore.Limits(PartialFlush.NONE, RESPONSE_BYTES, KeyAllocator.HEAP));
+            Storage.inMemory(), KvStore.LeaseTracker.NONE, new KvStore.Limits(RESPONSE_BYTES, KeyAllocator.HEAP));
     private final KvModel model = new KvModel();
 
     @ParameterizedTest

@@ -9,7 +9,6 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.mvcc.index.KeyAllocator;
-import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.Storage;
 
 /** Tests that the size limit covers a whole response and does not affect the state. */
@@ -87,9 +86,7 @@ class ResponseLimitTest {
 
     private static KvStore store(long maxResponseBytes) {
         return KvStore.open(
-                Storage.inMemory(),
-                KvStore.LeaseTracker.NONE,
-                new KvStore.Limits(PartialFlush.NONE, maxResponseBytes, KeyAllocator.HEAP));
+                Storage.inMemory(), KvStore.LeaseTracker.NONE, new KvStore.Limits(maxResponseBytes, KeyAllocator.HEAP));
     }
 
     private static Operation.Range read(long limit) {

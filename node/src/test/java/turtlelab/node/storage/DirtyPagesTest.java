@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 
-/** Tests that a change flushed in parts takes effect only when it is complete. */
-class PartialFlushTest {
+/** Tests that a spilled change takes effect only when it is complete. */
+class DirtyPagesTest {
     private static final SnapshotMetadata BEFORE = new SnapshotMetadata(7, 3, Bytes.utf8("members"));
     private static final SnapshotMetadata AFTER = new SnapshotMetadata(8, 3, Bytes.utf8("members"));
-    private static final UnfinishedChange CHANGE = new UnfinishedChange("a", key(1000));
     private static final Bytes VALUE = Bytes.utf8("v".repeat(100));
 
     @TempDir
@@ -27,7 +26,7 @@ class PartialFlushTest {
             for (int i = 1000; i < 3000; i++) {
                 storage.table("a").put(key(i), VALUE);
                 if (i % 300 == 0) {
-                    storage.commitPart(BEFORE, CHANGE);
+                    storage.spill();
                     assertFound(BEFORE, 1000);
                 }
             }
@@ -37,23 +36,8 @@ class PartialFlushTest {
         }
     }
 
-    /** What came before the change has no commit of its own yet when its first part is written. */
     @Test
-    void whatCameBeforeTheChangeIsWrittenWithItsFirstPart() throws IOException {
-        try (var storage = filled()) {
-            storage.table("b").put(key(1), VALUE);
-            storage.table("a").remove(key(1));
-            storage.table("a").put(key(1000), VALUE);
-            storage.commitPart(AFTER, CHANGE);
-            var found = assertFound(AFTER, 999);
-            try (var copy = Storage.open(found)) {
-                assertThat(copy.table("b").get(key(1))).isEqualTo(VALUE);
-            }
-        }
-    }
-
-    @Test
-    void aRollbackIsPermanentAndTheChangeCanBeRepeated() throws IOException {
+    void aPartThatAnEarlierReleaseCommittedIsRolledBack() throws IOException {
         var found = halfChanged();
         for (int attempt = 0; attempt < 2; attempt++) {
             try (var copy = Storage.open(found)) {
@@ -74,7 +58,7 @@ class PartialFlushTest {
     void aSyncInTheMiddleOfAChangeMakesNoneOfItDurable() throws IOException {
         try (var storage = filled()) {
             storage.table("a").put(key(1000), VALUE);
-            storage.commitPart(AFTER, CHANGE);
+            storage.spill();
             assertThat(storage.sync()).isEqualTo(BEFORE);
             assertThat(storage.metadata()).isEqualTo(BEFORE);
             storage.commit(AFTER);
@@ -91,7 +75,7 @@ class PartialFlushTest {
             for (int i = 1000; i < 40_000; i++) {
                 storage.table("a").put(key(i), VALUE);
                 if (i % 500 == 0) {
-                    storage.commitPart(BEFORE, CHANGE);
+                    storage.spill();
                 }
             }
             var now = Files.readAllBytes(file());
@@ -111,7 +95,9 @@ class PartialFlushTest {
             for (int i = 1000; i < 3000; i++) {
                 storage.table("a").put(key(i), VALUE);
             }
-            storage.commitPart(BEFORE, CHANGE);
+            var undoRecord = Bytes.utf8("\0\0\0\1a" + key(1000).utf8());
+            storage.table("storage.meta").put(Bytes.utf8("unfinished"), undoRecord);
+            storage.commit(BEFORE);
             return copied();
         }
     }
@@ -125,13 +111,12 @@ class PartialFlushTest {
         return storage;
     }
 
-    private Path assertFound(SnapshotMetadata metadata, long entries) throws IOException {
+    private void assertFound(SnapshotMetadata metadata, long entries) throws IOException {
         var copy = copied();
         try (var survivor = Storage.open(copy)) {
             assertThat(survivor.metadata()).isEqualTo(metadata);
             assertThat(survivor.table("a").count()).isEqualTo(entries);
         }
-        return copy;
     }
 
     private Path copied() throws IOException {
