@@ -2,7 +2,6 @@ package turtlelab.node.consensus.wal;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,6 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A preallocator that zero-fills the next segment on a background thread. Used by the log thread.
@@ -19,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class SegmentPreallocator {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
+
     private final Path path;
     private long size;
-    private @Nullable CompletableFuture<Void> ready;
+    private @Nullable CompletableFuture<Boolean> ready;
 
     SegmentPreallocator(Path path) {
         this.path = path;
@@ -31,18 +34,20 @@ final class SegmentPreallocator {
         if (ready != null) {
             return;
         }
-        var written = new CompletableFuture<Void>();
+        var written = new CompletableFuture<Boolean>();
         Thread.ofPlatform().daemon().name("wal-prepare").start(() -> write(wanted, written));
         size = wanted;
         ready = written;
     }
 
-    /** Moves a preallocated file of this size, if any, to the target; waits until it is written. */
+    /**
+     * Moves a preallocated file of this size to the target, and waits until it is written. Returns false if there is
+     * none. A failed preallocation is no error, because the disk may have space again by now.
+     */
     boolean moveTo(Path target, long wanted) throws IOException {
-        if (ready == null || size != wanted) {
+        if (size != wanted || !await()) {
             return false;
         }
-        await();
         Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
         return true;
     }
@@ -54,24 +59,31 @@ final class SegmentPreallocator {
         }
     }
 
-    private void write(long wanted, CompletableFuture<Void> written) {
+    private void write(long wanted, CompletableFuture<Boolean> written) {
         try {
-            FileLogDirectory.writeZeros(path, wanted);
-            written.complete(null);
-        } catch (IOException e) {
-            written.completeExceptionally(new UncheckedIOException(e));
-        } catch (RuntimeException e) {
+            written.complete(tryWrite(wanted));
+        } catch (IOException | RuntimeException e) {
             written.completeExceptionally(e);
         }
     }
 
-    private void await() throws IOException {
+    private boolean tryWrite(long wanted) throws IOException {
+        try {
+            FileLogDirectory.writeZeros(path, wanted);
+            return true;
+        } catch (IOException e) {
+            LOG.warn("failed to preallocate a WAL segment; retrying when it is needed ({})", e.getMessage());
+            Files.deleteIfExists(path); // The partial file has taken the disk's last free space.
+            return false;
+        }
+    }
+
+    /** Returns whether a file is ready. */
+    private boolean await() throws IOException {
         var written = ready;
         ready = null;
         try {
-            if (written != null) {
-                written.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            }
+            return written != null && written.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IOException("cannot prepare a segment", e.getCause());
         } catch (TimeoutException e) {

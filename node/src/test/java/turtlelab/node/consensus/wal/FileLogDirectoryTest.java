@@ -74,6 +74,19 @@ class FileLogDirectoryTest {
         }
     }
 
+    @Test
+    void aSegmentWhosePreallocationFailedIsWrittenWhenItIsNeeded() throws IOException {
+        try (var directory = FileLogDirectory.open(temporary)) {
+            var obstacle = Files.createDirectory(temporary.resolve("spare" + SegmentName.TEMPORARY));
+            directory.prepare(SEGMENT);
+
+            directory.create("next", SEGMENT).close();
+
+            assertThat(temporary.resolve("next")).hasSize(SEGMENT);
+            assertThat(obstacle).doesNotExist();
+        }
+    }
+
     /** A small first segment speeds up bootstrap; later segments have the full size. */
     @Test
     void onlyTheFirstSegmentIsSmall() throws IOException {
