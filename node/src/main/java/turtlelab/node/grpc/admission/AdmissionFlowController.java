@@ -51,6 +51,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         var http2 = channel.pipeline().get(Http2ConnectionHandler.class);
         Http2Call.install(http2);
         var controller = new AdmissionFlowController(http2, channel, admission);
+        RapidResetLimit.install(http2, controller.context);
         var connection = http2.connection();
         connection.local().flowController(controller);
         connection.addListener(controller.closeListener());

@@ -39,11 +39,6 @@ public final class RpcServer implements AutoCloseable {
     /** Large enough for any token. Each connection may hold this much outside any budget. */
     private static final int METADATA_BYTES = 64 * 1024;
 
-    /** A connection with more stream resets within {@link #RESETS_SECONDS} is closed. */
-    private static final int MAX_RESETS = 10_000;
-
-    private static final int RESETS_SECONDS = 30;
-
     private static final int STOP_MILLIS = 150;
 
     /** Time to send the final status to thousands of streams; most servers stop at once. */
@@ -99,7 +94,6 @@ public final class RpcServer implements AutoCloseable {
                 .maxInboundMetadataSize(METADATA_BYTES)
                 .flowControlWindow(RequestBudget.SMALL_BYTES)
                 .withChildOption(ChannelOption.ALLOCATOR, admission.buffers())
-                .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
                 .handshakeTimeout(10, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addService(new HealthStatusManager().getHealthService());
