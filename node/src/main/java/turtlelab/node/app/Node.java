@@ -20,6 +20,7 @@ import turtlelab.node.labcontrol.LabControlServer;
 import turtlelab.node.labcontrol.RaftInspector;
 import turtlelab.node.labcontrol.UnsyncedDisk;
 import turtlelab.node.lease.V2Expiry;
+import turtlelab.node.member.ClockDriftProber;
 import turtlelab.node.member.ClusterVersionMonitor;
 import turtlelab.node.member.MemberPublisher;
 import turtlelab.node.member.MemberService;
@@ -103,6 +104,7 @@ public final class Node implements AutoCloseable {
             opening.add(V2Expiry.start(replica, time));
             opening.add(LeaderStatusLogger.start(replica, network));
             opening.add(ClusterVersionMonitor.start(replica, network));
+            opening.add(ClockDriftProber.start(replica, network, calls, time));
             startMembershipTasks(opening, config, replica, members);
             opening.add(factory.reconciler(replica));
             var inspector = createInspector(engine, replica, port, time);

@@ -2,6 +2,8 @@ package turtlelab.node.transport.http;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.base.Json;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.HttpUrl;
@@ -16,6 +19,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.discovery.RemoteCluster;
 import turtlelab.node.maintenance.PeerHashClient;
 import turtlelab.node.maintenance.corruption.StateHashClient;
+import turtlelab.node.member.ClockDriftProber;
 import turtlelab.node.member.PromotionForwarder;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.MemberTable.MemberInfo;
@@ -24,7 +28,8 @@ import turtlelab.node.tls.PortTls;
 import turtlelab.node.transport.PeerErrors;
 
 /** An HTTP client for other members' peer ports. Each call runs on its own virtual thread. */
-public final class PeerHttpClient implements RemoteCluster, PromotionForwarder, PeerHashClient, StateHashClient {
+public final class PeerHttpClient
+        implements RemoteCluster, PromotionForwarder, PeerHashClient, StateHashClient, ClockDriftProber.PeerClocks {
     private static final Logger LOG = LoggerFactory.getLogger(PeerHttpClient.class);
 
     /** For a member that listens but is busy; a closed port fails at once. */
@@ -115,6 +120,19 @@ public final class PeerHttpClient implements RemoteCluster, PromotionForwarder, 
                     }
                 })
                 .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public Optional<Instant> readClock(MemberInfo member) {
+        var url = member.peerUrls().getFirst() + PeerRoutes.PROBING;
+        try {
+            var response = PeerRequest.get(url, RESPONSE_TIMEOUT).call(tls);
+            return Optional.of(
+                    Instant.parse(Json.read(response.body()).path("Now").asText()));
+        } catch (IOException | DateTimeParseException e) {
+            LOG.debug("no time from {} ({})", url, e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private CompletableFuture<Optional<ClusterInfo>> fetchFirst(HttpUrl peer) {

@@ -20,6 +20,7 @@ import turtlelab.node.state.KvHash;
 public final class PeerRoutes {
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
     public static final String KEEPALIVES = "/leases";
+    static final String PROBING = "/raft/probing";
 
     private static final List<HandlerType> WRITE_METHODS =
             List.of(HandlerType.POST, HandlerType.PUT, HandlerType.PATCH, HandlerType.DELETE);
@@ -50,7 +51,7 @@ public final class PeerRoutes {
         routes.get("/version", this::version);
         routes.get("/downgrade/enabled", it -> it.result("false"));
         routes.get("/health", this::health);
-        routes.get("/raft/probing", this::probing);
+        routes.get(PROBING, this::probing);
         for (var path : List.of("/members", "/version", "/health")) {
             WRITE_METHODS.forEach(method -> routes.addHttpHandler(method, path, PeerRoutes::notAllowed));
         }
