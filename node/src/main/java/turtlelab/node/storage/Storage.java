@@ -202,7 +202,7 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Moves up to about 1 MiB of live pages out of sparse chunks, so that their space can be
+     * Moves 1 MiB of live pages, or one larger chunk, out of sparse chunks, so that their space can be
      * reused. The next commit writes them. Apply thread, between batches.
      */
     public void compactChunks() {
@@ -219,6 +219,16 @@ public final class Storage implements AutoCloseable {
         if (store.getFileStore() != null) {
             store.compact(NEARLY_FULL_PERCENT, bytes);
         }
+    }
+
+    /** Bytes of dead pages that only a {@link #rewrite} frees. */
+    public long fragmentedBytes() {
+        return store.getFileStore() instanceof ChunkFile file ? file.fragmentedBytes() : 0;
+    }
+
+    /** Bytes at the front of the file that {@link #shrink} need not move. Apply thread. */
+    public long packedBytes() {
+        return store.getFileStore() instanceof ChunkFile file ? file.packedBytes() : 0;
     }
 
     /**

@@ -28,6 +28,7 @@ import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
+import turtlelab.node.state.mvcc.KeyRange;
 import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
@@ -120,6 +121,27 @@ class ReplicaMaintenanceTest {
         replica.close();
         open(-1);
         assertThat(replica.state().kv().revision()).isEqualTo(1 + WRITES);
+    }
+
+    @Test
+    void defragmentingRewritesYoungSparseChunksBehindOldFullOnes() throws IOException {
+        open(-1);
+        for (int i = 0; i < 6_000; i++) {
+            apply(encoded(put("k" + i, 10_000)));
+            replica.endOfBatch();
+        }
+        for (int i = 3_000; i < 6_000; i++) {
+            if (i % 4 > 0) {
+                apply(encoded(new Command.Write(new Operation.Delete(KeyRange.single(Bytes.utf8("k" + i)), false))));
+            }
+        }
+        apply(encoded(new Command.Compact(1 + index)));
+        replica.endOfBatch();
+        await(replica.maintenance().compacted());
+
+        await(replica.maintenance().defragment());
+
+        assertThat(replica.state().size().allocated()).isBetween(37_500_000L, 39_500_000L);
     }
 
     /** The entry will be replayed from the log, so its partial effects must not be on disk. */

@@ -86,9 +86,10 @@ final class CrashScript {
     /** An entry that is spilled in parts, and also changes an existing key. */
     private void largeEntry() {
         var first = Bytes.utf8("%08d".formatted(index));
+        int valueBytes = random.nextInt(4) == 0 ? 8_000 : 100; // Large ones leave gaps that a shrink must close.
         for (int part = random.nextInt(1, 4); part > 0; part--) {
             for (int i = 0; i < 20; i++) {
-                put(LARGE, Bytes.utf8(first.utf8() + "-" + part + "-" + i), 100);
+                put(LARGE, Bytes.utf8(first.utf8() + "-" + part + "-" + i), valueBytes);
             }
             put("t0", Bytes.utf8("k" + part), 100);
             storage.spill();

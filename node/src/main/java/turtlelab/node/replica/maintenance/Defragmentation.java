@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 /**
  * One defragmentation, in rounds. Each round rewrites some live data, syncs it, and only then
  * releases free space at the end of the file, so data of the last durable commit is never moved.
- * Stops when rounds no longer shrink the file.
+ * Stops when rounds no longer shrink the file, make its chunks fuller or close a gap between them.
  */
 final class Defragmentation {
     private static final int REWRITE_BYTES = 4 << 20;
@@ -17,6 +17,8 @@ final class Defragmentation {
     private final ApplyThreadTasks applyTasks;
     private final Executor background;
     private long smallest = Long.MAX_VALUE;
+    private long leastFragmented = Long.MAX_VALUE;
+    private long mostPacked;
     private int rounds;
     private int idle;
 
@@ -33,7 +35,7 @@ final class Defragmentation {
         return applyTasks
                 .run(this::rewrite)
                 .thenRunAsync(replica::sync, background)
-                .thenCompose(_ -> applyTasks.run(() -> replica.shrink()))
+                .thenCompose(_ -> applyTasks.run(this::shrink))
                 .thenComposeAsync(_ -> next(), background);
     }
 
@@ -42,10 +44,23 @@ final class Defragmentation {
         replica.commit();
     }
 
+    private void shrink() {
+        replica.shrink();
+        var storage = replica.storage();
+        long size = storage.size().allocated();
+        long fragmented = storage.fragmentedBytes();
+        long packed = storage.packedBytes();
+        if (size < smallest || fragmented < leastFragmented || packed > mostPacked) {
+            idle = 0;
+            smallest = Math.min(smallest, size);
+            leastFragmented = Math.min(leastFragmented, fragmented);
+            mostPacked = packed; // A rewrite opens new gaps, so this may decrease.
+        } else {
+            idle++;
+        }
+    }
+
     private CompletableFuture<Void> next() {
-        var size = replica.storage().size().allocated();
-        idle = size < smallest ? 0 : idle + 1;
-        smallest = Math.min(smallest, size);
         return ++rounds < MAX_ROUNDS && idle < MAX_IDLE_ROUNDS ? run() : CompletableFuture.completedFuture(null);
     }
 }

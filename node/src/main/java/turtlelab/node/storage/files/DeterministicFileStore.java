@@ -1,9 +1,11 @@
 package turtlelab.node.storage.files;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.zip.ZipOutputStream;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RandomAccessStore;
@@ -18,6 +20,16 @@ abstract class DeterministicFileStore extends RandomAccessStore {
     private static final int NO_RETENTION = -1;
     private static final long NO_TIME = 0;
 
+    /** A chunk's live pages are rewritten together, in the heap. Only earlier releases wrote chunks with more. */
+    private static final long MAX_REWRITE_BYTES = 2 * HeapShares.UNCOMMITTED;
+
+    /** A smaller gap between chunks is not worth closing. The commits that record a move leave such gaps. */
+    private static final int MIN_GAP_BLOCKS = 32;
+
+    private static final int MIN_PACKED_PERCENT = 99;
+
+    private List<SFChunk> rewriteCandidates = List.of();
+
     DeterministicFileStore(int cacheMegabytes) {
         super(Map.of("cacheSize", cacheMegabytes));
     }
@@ -29,17 +41,51 @@ abstract class DeterministicFileStore extends RandomAccessStore {
     @Override
     protected void shrinkStoreIfPossible(int minPercent) {}
 
-    /** Like MVStore's version, but without its interruptible lock wait of at most 10 ms. */
+    /** Rewrites the sparsest chunks. MVStore's version prefers old ones, and waits for its lock by the clock. */
     @Override
     public boolean compact(int targetFillRate, int write) {
         if (!hasPersistentData() || getChunksFillRate() >= targetFillRate) {
             return false;
         }
         // MVStore asks for 16 MB at once, and holds them up to four times while it writes.
-        int limit = (int) Math.min(write, 2 * HeapShares.UNCOMMITTED);
+        rewriteCandidates = selectSparseChunks(targetFillRate, Math.min(write, HeapShares.UNCOMMITTED / 2));
         var moved = new boolean[1];
-        getMvStore().executeFilestoreOperation(() -> moved[0] = rewriteChunks(limit, 100));
+        getMvStore().executeFilestoreOperation(() -> moved[0] = rewriteChunks(Integer.MAX_VALUE, 100));
         return moved[0];
+    }
+
+    /** Selects chunks below a fill rate, until their live data reaches a size. The last one may exceed it. */
+    private List<SFChunk> selectSparseChunks(int fillRate, long maxBytes) {
+        var sparse = getChunks().values().stream()
+                .filter(it -> it.version < lastChunkVersion() && it.maxLenLive > 0)
+                .filter(it -> it.maxLenLive <= MAX_REWRITE_BYTES && 100 * it.maxLenLive < fillRate * it.maxLen)
+                .sorted(Comparator.comparingDouble((SFChunk it) -> (double) it.maxLenLive / it.maxLen)
+                        .thenComparingInt(it -> it.id))
+                .toList();
+        var selected = new ArrayList<SFChunk>();
+        long bytes = 0;
+        for (var chunk : sparse) {
+
+            if (bytes >= maxBytes) {
+                break;
+            }
+            selected.add(chunk);
+            bytes += chunk.maxLenLive;
+        }
+        return selected;
+    }
+
+    @Override
+    public Collection<SFChunk> getRewriteCandidates() {
+        return rewriteCandidates;
+    }
+
+    /** The bytes of dead pages in chunks that also hold live ones. Only a rewrite frees them. */
+    public long fragmentedBytes() {
+        return getChunks().values().stream()
+                .filter(it -> it.maxLenLive > 0)
+                .mapToLong(it -> it.maxLen - it.maxLenLive)
+                .sum();
     }
 
     /**
@@ -56,8 +102,21 @@ abstract class DeterministicFileStore extends RandomAccessStore {
             commit();
             sync();
         }
+        int blocks = write / Superblock.BLOCK;
+        long before = size();
+        moveDurably(() -> moveToFront(blocks));
+        if (before - size() < MIN_GAP_BLOCKS * Superblock.BLOCK && getFillRate() < MIN_PACKED_PERCENT) {
+            moveDurably(() -> widenFirstGap(blocks));
+            moveDurably(() -> moveToFront(blocks));
+        }
+    }
+
+    private void moveDurably(Supplier<List<Superblock.Extent>> mover) {
         var vacated = new ArrayList<Superblock.Extent>();
-        store.executeFilestoreOperation(() -> vacated.addAll(moveToFront(write / Superblock.BLOCK)));
+        getMvStore().executeFilestoreOperation(() -> {
+            dropUnusedChunks();
+            vacated.addAll(mover.get());
+        });
         if (!vacated.isEmpty()) {
             commit();
             sync();
@@ -72,15 +131,42 @@ abstract class DeterministicFileStore extends RandomAccessStore {
     }
 
     private List<Superblock.Extent> moveToFront(int blocks) {
-        dropUnusedChunks();
+        return move(chunksInFileOrder().reversed(), blocks, false);
+    }
+
+    /** Moves away the chunks behind the first gap, which is too small for any of them. */
+    private List<Superblock.Extent> widenFirstGap(int blocks) {
+        long gap = packedBytes() / Superblock.BLOCK;
+        return move(chunksInFileOrder().stream().filter(it -> it.block > gap).toList(), blocks, true);
+    }
+
+    /** The size of the file up to its first gap. Writer thread only. */
+    public long packedBytes() {
+        long end = 0;
+        for (var chunk : chunksInFileOrder()) {
+            if (chunk.block - end >= MIN_GAP_BLOCKS) {
+                break;
+            }
+            end = chunk.block + chunk.len;
+        }
+        return end * Superblock.BLOCK;
+    }
+
+    private List<SFChunk> chunksInFileOrder() {
+        return getChunks().values().stream()
+                .filter(it -> it.block > 0)
+                .sorted(Comparator.comparingLong(it -> it.block))
+                .toList();
+    }
+
+    private List<Superblock.Extent> move(List<SFChunk> chunks, int blocks, boolean mayMoveBack) {
         var vacated = new ArrayList<Superblock.Extent>();
-        var order = Comparator.comparingLong((SFChunk chunk) -> chunk.block).reversed();
         saveChunkLock.lock();
         try {
             int moved = 0;
-            for (var chunk : getChunks().values().stream().sorted(order).toList()) {
+            for (var chunk : chunks) {
                 var extent = new Superblock.Extent((int) chunk.block, chunk.len, 0);
-                if (chunk.block > 0 && moved < blocks && moveToFront(chunk, extent)) {
+                if (moved < blocks && tryMove(chunk, extent, mayMoveBack)) {
                     vacated.add(extent);
                     moved += chunk.len;
                 }
@@ -91,9 +177,9 @@ abstract class DeterministicFileStore extends RandomAccessStore {
         }
     }
 
-    private boolean moveToFront(SFChunk chunk, Superblock.Extent from) {
+    private boolean tryMove(SFChunk chunk, Superblock.Extent from, boolean mayMoveBack) {
         var to = freeSpace.allocate(from.length());
-        if (to > from.position()) {
+        if (to > from.position() && !mayMoveBack) {
             freeSpace.free(to, from.length());
             return false;
         }
