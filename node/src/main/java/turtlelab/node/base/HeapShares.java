@@ -1,28 +1,38 @@
 package turtlelab.node.base;
 
 /**
- * The heap's memory budgets, in one place so that they add up. Of 32 parts:
+ * The division of the heap, and the limit of each resource. Of 32 parts of the default heap:
  *
  * <ul>
- *   <li>16 for the index of all keys, the leases and the v2 tree. Writes beyond that are rejected,
- *       so that little else grows.
- *   <li>5 for responses, from when they are read until they are sent.
- *   <li>4 for requests, from their first bytes until they are applied: their commands are what
- *       consensus holds uncommitted, and what it gets from a leader ({@code RaftLimits}, {@code
- *       Inbox}).
- *   <li>2 for the newest log entries, kept for lagging members ({@code RaftLimits}).
- *   <li>2 for watches.
- *   <li>3 for the program itself, which takes 13 MB.
+ *   <li>18 are the {@link HeapTotal}, on which the data and everything that clients hold draw.
+ *   <li>4 are the reserves of its accounts: one each for responses and large requests, and an eighth for the others.
+ *   <li>1 is for data that grows while clients hold the total.
+ *   <li>1 is for the pieces of responses that are sent from disk.
+ *   <li>2 are for the state file's page cache, and 2 for its changed pages and their write buffer.
+ *   <li>2 are for the newest log entries, kept for lagging members ({@code RaftLimits}).
+ *   <li>2 are for the program itself, which takes 13 MB.
  * </ul>
  *
- * <p>The state file's page cache takes two more parts, users and roles one, and uncommitted changes
- * one, briefly three. Streams take up to four more for what they send, and borrow from the data while they are open.
- * The sum exceeds the heap, because no workload fills all budgets at once; {@code ExhaustionSearchIT} tries to.
+ * <p>Entries that are not applied yet count as requests at the member that proposed them. At the others, only {@code
+ * RaftLimits} and {@code EngineInbox} bound them.
  *
  * <p>The process may use as much again off-heap: three quarters for long keys, the rest for socket
  * and file buffers.
  */
 public final class HeapShares {
+    public static final long COMMON_TOTAL = part(18);
+
+    /** What an account may use even if the total is used up. */
+    public static final long RESERVE = part(1) / 8;
+
+    /** The reserve for responses and for large requests, which holds a value of the largest default size. */
+    public static final long MESSAGE_RESERVE = part(1);
+
+    /** How far the data may grow beyond the total. */
+    public static final long DATA_OVERDRAFT = part(1);
+
+    public static final long STREAMS = part(12);
+
     /** Beyond this the process would spend all its time in garbage collection. */
     public static final long DATA = part(16);
 
@@ -75,13 +85,13 @@ public final class HeapShares {
     /** The pieces of responses that are being sent from the store. */
     public static final long RESPONSE_PIECES = part(1);
 
-    /** Each has a connection of its own. Like the page cache, they have no part to themselves. */
+    /** Each has a connection of its own.  */
     public static final long V2_WATCHES = part(8);
 
     /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));
 
-    /** Uncommitted state changes; writing them takes twice as much again. */
+    /** The changed pages at which the state is committed. At most half of them are in the heap. */
     public static final long UNCOMMITTED = Math.min(part(1), 8 << 20);
 
     /** An idle connection takes 5 to 12 kB. The limit applies to HTTP/1 and to gRPC separately. */
@@ -90,11 +100,6 @@ public final class HeapShares {
     private static final int PARTS = 32;
 
     private HeapShares() {}
-
-    /** The budget for open streams. It borrows what the data leaves unused, and shrinks to two parts as that grows. */
-    public static long forStreams(long dataBytes) {
-        return Math.max(part(2), part(12) - dataBytes / 16 * 10);
-    }
 
     private static long part(int parts) {
         return HeapLimit.bytes() / PARTS * parts;

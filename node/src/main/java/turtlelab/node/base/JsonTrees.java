@@ -25,6 +25,7 @@ public final class JsonTrees {
     private static final int BUDGET = Math.clamp(HeapShares.PARSING, 0, Integer.MAX_VALUE);
     private static final long WAIT_SECONDS = 5;
     private static final Semaphore MEMORY = new Semaphore(BUDGET);
+    private static final HeapAccount ACCOUNT = HeapTotal.OF_PROCESS.openAccount(BUDGET);
 
     private JsonTrees() {}
 
@@ -51,6 +52,7 @@ public final class JsonTrees {
             return converter.convert(JSON.readTree(body));
         } finally {
             if (bytes > 0) {
+                ACCOUNT.release(bytes);
                 MEMORY.release(bytes);
             }
         }
@@ -85,7 +87,14 @@ public final class JsonTrees {
 
     private static boolean reserve(int bytes) throws InterruptedIOException {
         try {
-            return MEMORY.tryAcquire(bytes, WAIT_SECONDS, TimeUnit.SECONDS);
+            if (!MEMORY.tryAcquire(bytes, WAIT_SECONDS, TimeUnit.SECONDS)) {
+                return false;
+            }
+            if (ACCOUNT.tryAcquire(bytes)) {
+                return true;
+            }
+            MEMORY.release(bytes);
+            return false;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for memory");

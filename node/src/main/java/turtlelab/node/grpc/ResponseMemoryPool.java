@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.HeapShares;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.listener.admission.ByteSemaphore;
 
 /**
@@ -32,7 +34,8 @@ public final class ResponseMemoryPool {
      * @param timeout the total time that one call may wait for memory
      */
     public ResponseMemoryPool(long bytes, Duration timeout) {
-        this.memory = new ByteSemaphore(bytes, MAX_WAITING);
+        this.memory =
+                new ByteSemaphore(HeapTotal.OF_PROCESS.openAccount(bytes, HeapShares.MESSAGE_RESERVE), MAX_WAITING);
         this.timeoutMillis = timeout.toMillis();
     }
 

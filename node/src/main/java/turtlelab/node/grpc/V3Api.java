@@ -1,7 +1,6 @@
 package turtlelab.node.grpc;
 
 import java.util.List;
-import java.util.function.LongSupplier;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.SendBudget;
@@ -10,13 +9,9 @@ import turtlelab.node.grpc.stream.StreamingRpc;
 /** All calls of the v3 API that this node serves, and the budgets that their transports share. */
 public record V3Api(
         List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming, SendBudget sendBudget, OpenStreams openStreams) {
-    /** Uses the budgets that follow from the heap, and from how much of it the data takes. */
-    public V3Api(List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming, LongSupplier dataBytes) {
-        this(
-                unary,
-                streaming,
-                new SendBudget(HeapShares.SEND_BUFFERS),
-                new OpenStreams(() -> HeapShares.forStreams(dataBytes.getAsLong())));
+    /** Uses the budgets that follow from the heap. */
+    public V3Api(List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming) {
+        this(unary, streaming, new SendBudget(HeapShares.SEND_BUFFERS), new OpenStreams(HeapShares.STREAMS));
     }
 
     public V3Api {

@@ -161,8 +161,7 @@ public final class ClientPort implements AutoCloseable {
         return new V3Api(
                 calls,
                 new V3Streams(guard, services.lessor(), queues, leader, corruption)
-                        .of(services.watchHub(), limits, calls, services.info()),
-                () -> services.replica().state().memory().data().heapBytes());
+                        .of(services.watchHub(), limits, calls, services.info()));
     }
 
     /** The bound addresses, in the order of the settings. */

@@ -8,7 +8,6 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.listener.admission.ConnectionLimit;
@@ -21,11 +20,13 @@ import turtlelab.node.tls.AcceptedConnection;
  * {@link ProtocolRoute}.
  */
 public final class NettyHandoff extends AbstractServerChannel implements ConnectionReceiver {
+    private static final int CONNECTION_BYTES = 8 * 1024;
+
     private final ChannelConfig config = new DefaultChannelConfig(this);
     private final Consumer<Channel> onConnect;
     private volatile @Nullable SocketAddress bound;
     private volatile boolean open = true;
-    private final AtomicInteger connections = new AtomicInteger();
+    private final ConnectionLimit connections = new ConnectionLimit(CONNECTION_BYTES);
 
     /**
      * @param onConnect called for each connection after its handlers are added, before the first
@@ -40,7 +41,7 @@ public final class NettyHandoff extends AbstractServerChannel implements Connect
         if (!isActive()) {
             throw new IOException("the server behind this port is not running");
         }
-        ConnectionLimit.check(connections.get());
+        connections.check();
         try {
             eventLoop().execute(() -> adopt(connection));
         } catch (RejectedExecutionException e) {
@@ -50,8 +51,9 @@ public final class NettyHandoff extends AbstractServerChannel implements Connect
 
     private void adopt(AcceptedConnection connection) {
         var channel = AcceptedChannel.of(this, connection, onConnect);
-        connections.incrementAndGet();
-        var _ = channel.closeFuture().addListener(_ -> connections.decrementAndGet());
+        boolean hasTls = connection.tls().isPresent();
+        connections.add(hasTls);
+        var _ = channel.closeFuture().addListener(_ -> connections.remove(hasTls));
         pipeline().fireChannelRead(channel);
         pipeline().fireChannelReadComplete();
     }

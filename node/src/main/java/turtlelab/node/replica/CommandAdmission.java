@@ -41,6 +41,10 @@ final class CommandAdmission {
         quota.tick();
     }
 
+    void close() {
+        quota.close();
+    }
+
     CompletableFuture<Outcome> execute(Command command, ResponseBudget budget) {
         var growth = CommandGrowth.of(command, state);
         var refusal = ProposalTracker.validate(command).or(() -> rejection(growth));
@@ -74,11 +78,15 @@ final class CommandAdmission {
             case V2 ->
                 bytes > 2 * HeapShares.GROWTH_IN_FLIGHT
                         ? Optional.of(Rejection.REQUEST_TOO_LARGE)
-                        : rejectIf(state.memory().data().heapBytes() + bytes > HeapShares.V2_DATA, Rejection.V2_FULL);
+                        : rejectIf(!fitsV2(bytes), Rejection.V2_FULL);
             case ACCOUNTS ->
                 rejectIf(state.memory().accountBytes() + bytes > HeapShares.ACCOUNTS, Rejection.ACCOUNTS_FULL);
             case ALARMS -> rejectIf(state.alarms().size() >= MAX_ALARMS, Rejection.TOO_MANY_ALARMS);
         };
+    }
+
+    private boolean fitsV2(long bytes) {
+        return state.memory().data().heapBytes() + bytes <= HeapShares.V2_DATA && !quota.isHeapExhausted();
     }
 
     private static Optional<Rejection> rejectIf(boolean isFull, Rejection rejection) {

@@ -333,6 +333,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         }
         closed = true;
         timer.close();
+        admission.close();
         maintenance.close();
         tracker.close();
         reads.close();

@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.state.mvcc.index.PackedRevision;
 
@@ -21,11 +23,8 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     private final Set<WatchStream> streams = new HashSet<>();
     private final List<WatchStream> awaitingProgress = new ArrayList<>();
     private final WatchEventCounts events;
-    private final long maxBytes;
+    private final HeapAccount memory;
     private int watches;
-
-    /** The bytes in use of the memory budget for watches. */
-    private long bytes;
 
     /** Synced watches have received everything up to this revision. */
     private long syncedTo;
@@ -36,7 +35,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
      * @param events the counters for all streams
      */
     WatchDispatcher(KvView kv, ProgressTimer timer, WatchEventCounts events, WatchLimits limits) {
-        this.maxBytes = limits.watchBytes();
+        this.memory = HeapTotal.OF_PROCESS.openAccount(limits.watchBytes());
         this.kv = kv;
         this.timer = timer;
         this.events = events;
@@ -116,6 +115,11 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         timer.fireDue(this::notifyProgress);
     }
 
+    /** Releases the memory of all streams, since the process may outlive this member. */
+    void closeStreams() {
+        List.copyOf(streams).forEach(this::close);
+    }
+
     boolean hasWork() {
         return unsynced.hasWork() || (index.size() > 0 && syncedTo < kv.revision());
     }
@@ -152,7 +156,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
             refuse(stream, WatchStreamResponse.Reason.DUPLICATE_ID, revision);
             return;
         }
-        if (bytes + KvWatch.estimatedSize(wanted.range()) > maxBytes) {
+        if (KvWatch.estimatedSize(wanted.range()) > memory.available()) {
             refuse(stream, WatchStreamResponse.Reason.TOO_MANY, revision);
             return;
         }
@@ -192,9 +196,9 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     }
 
     private void updateIds(CompactedIds ids, Consumer<CompactedIds> change) {
-        bytes -= ids.estimatedSize();
+        memory.release(ids.estimatedSize());
         change.accept(ids);
-        bytes += ids.estimatedSize();
+        memory.add(ids.estimatedSize());
     }
 
     /** Pending progress requests are coalesced. */
@@ -220,7 +224,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
 
     private void count(KvWatch watch, int delta) {
         watches += delta;
-        bytes += delta * KvWatch.estimatedSize(watch.range);
+        memory.add(delta * KvWatch.estimatedSize(watch.range));
     }
 
     private void unindex(KvWatch watch) {

@@ -23,7 +23,7 @@ public final class WatchHub implements AutoCloseable {
     private final FatalHandler fatal;
     private final WakeupSignal wakeup = new WakeupSignal();
     private final Queue<WatchStream> scheduled = new ConcurrentLinkedQueue<>();
-    private final WatchEventCounts events = new WatchEventCounts();
+    private final WatchEventCounts events = new WatchEventCounts(WatchLimits.OF_HEAP);
     private final Thread thread;
     private volatile WatchStats stats = new WatchStats(0, 0, 0, 0);
     private volatile boolean listening;
@@ -57,8 +57,7 @@ public final class WatchHub implements AutoCloseable {
                     scheduled.add(stream);
                     wakeup.signal();
                 },
-                events,
-                WatchLimits.OF_HEAP);
+                events);
     }
 
     /** As of the last round. */
@@ -82,6 +81,7 @@ public final class WatchHub implements AutoCloseable {
                     wakeup.await(timer.nanosLeft(MAX_SLEEP_NANOS));
                 }
             }
+            dispatcher.closeStreams();
         } catch (RuntimeException e) {
             fatal.failed("the watch thread failed", e);
         }

@@ -26,7 +26,7 @@ public final class WatchStream {
     private final WatchClient client;
     private final Consumer<WatchStream> owner;
     private final WatchEventCounts events;
-    private final WatchLimits limits;
+
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Queue<WatchStreamRequest> mailbox = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
@@ -55,8 +55,8 @@ public final class WatchStream {
      * @param owner notified, on any thread, when the stream needs processing
      * @param events the counters for all streams
      */
-    WatchStream(WatchClient client, Consumer<WatchStream> owner, WatchEventCounts events, WatchLimits limits) {
-        this.limits = limits;
+    WatchStream(WatchClient client, Consumer<WatchStream> owner, WatchEventCounts events) {
+
         this.client = client;
         this.owner = owner;
         this.events = events;
@@ -106,7 +106,7 @@ public final class WatchStream {
     private boolean canQueue(long bytes) {
         return waiting.size() < MAX_WAITING
                 && waitingBytes < MAX_WAITING_BYTES
-                && events.waitingBytes().sum() + bytes <= limits.queuedBytes();
+                && bytes < events.waitingBytes().available();
     }
 
     private void countWaiting(WatchStreamResponse response, long sign) {

@@ -68,12 +68,12 @@ class WatchBudgetTest {
             if (random.nextBoolean()) {
                 fixture.run();
             }
-            assertThat(fixture.events.waitingBytes().sum())
+            assertThat(fixture.events.waitingBytes().used())
                     .isLessThanOrEqualTo(limits.queuedBytes() + WatchStreamResponse.QUEUED_BYTES);
         }
         clients.forEach(it -> it.accepts(Integer.MAX_VALUE));
         fixture.run();
-        assertThat(fixture.events.waitingBytes().sum()).isZero();
+        assertThat(fixture.events.waitingBytes().used()).isZero();
         return clients.stream().map(it -> eventsOf(it, fixture.state.kv())).toList();
     }
 

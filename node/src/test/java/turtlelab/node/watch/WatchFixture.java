@@ -20,9 +20,9 @@ final class WatchFixture {
 
     final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
     final ManualNodeTime time = new ManualNodeTime();
-    final WatchEventCounts events = new WatchEventCounts();
+    final WatchEventCounts events;
     final WatchDispatcher dispatcher;
-    private final WatchLimits limits;
+
     private long index;
 
     WatchFixture() {
@@ -30,13 +30,13 @@ final class WatchFixture {
     }
 
     WatchFixture(WatchLimits limits) {
-        this.limits = limits;
+        this.events = new WatchEventCounts(limits);
         this.dispatcher = new WatchDispatcher(state.kv(), new ProgressTimer(time, INTERVAL), events, limits);
     }
 
     /** A client that records its responses while it is ready. */
     final class Client implements WatchClient {
-        final WatchStream stream = new WatchStream(this, _ -> {}, events, limits);
+        final WatchStream stream = new WatchStream(this, _ -> {}, events);
         final List<WatchStreamResponse> received = new ArrayList<>();
         int accepts = Integer.MAX_VALUE;
         int asked;

@@ -5,7 +5,9 @@ import io.grpc.Metadata;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.base.HeapAccount;
 import turtlelab.node.base.HeapShares;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.stream.ClientWaiter;
@@ -13,7 +15,6 @@ import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.concurrency.LockWaiter;
-import turtlelab.node.listener.admission.ByteSemaphore;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
@@ -31,7 +32,7 @@ final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
     private final AuthGuard guard;
     private final Function<Q, RequiredPermission> permission;
     private final Handler<Q, A> handler;
-    private final ByteSemaphore memory = new ByteSemaphore(HeapShares.WAITING_CALLS, 0);
+    private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.WAITING_CALLS);
 
     /** A handler that responds and ends the call. */
     interface Handler<Q, A> {
@@ -52,7 +53,7 @@ final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
 
     /** One request of any legal size fits, and leaves room for small ones. */
     private long costOf(Q request) {
-        return Math.min((long) REQUEST_COPIES * request.getSerializedSize(), memory.capacity() / 4 * 3);
+        return Math.min((long) REQUEST_COPIES * request.getSerializedSize(), memory.limit() / 4 * 3);
     }
 
     /** The handler's view of the client. */

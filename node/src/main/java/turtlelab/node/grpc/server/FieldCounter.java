@@ -8,6 +8,7 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import turtlelab.node.base.HeapShares;
+import turtlelab.node.base.HeapTotal;
 
 /**
  * A counter of the fields in an encoded message. Two bytes on the wire can become an object of a
@@ -17,7 +18,7 @@ final class FieldCounter {
     private static final int FIELD_BYTES = 192;
 
     private final CodedInputStream input;
-    private long left = HeapShares.PARSING / FIELD_BYTES;
+    private long left = Math.clamp(HeapTotal.OF_PROCESS.free(), HeapShares.RESERVE, HeapShares.PARSING) / FIELD_BYTES;
 
     private FieldCounter(CodedInputStream input) {
         this.input = input;

@@ -2,8 +2,8 @@ package turtlelab.node.grpc.stream;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
+import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.grpc.EtcdError;
 
 /**
@@ -13,26 +13,20 @@ import turtlelab.node.grpc.EtcdError;
  */
 public final class OpenStreams {
     private final Set<ResponseSink<?>> open = ConcurrentHashMap.newKeySet();
-    private final AtomicLong used = new AtomicLong();
-    private final LongSupplier capacity;
+    private final HeapAccount memory;
     private volatile boolean stopping;
 
-    /** Creates a registry whose budget, in bytes, may change over time. */
-    public OpenStreams(LongSupplier capacity) {
-        this.capacity = capacity;
+    public OpenStreams(long maxBytes) {
+        this.memory = HeapTotal.OF_PROCESS.openAccount(maxBytes);
     }
 
     /** Reserves memory for a stream; false if it must be refused. */
     public boolean tryReserve(long bytes) {
-        if (used.addAndGet(bytes) <= capacity.getAsLong()) {
-            return true;
-        }
-        release(bytes);
-        return false;
+        return memory.tryAcquire(bytes);
     }
 
     public void release(long bytes) {
-        used.addAndGet(-bytes);
+        memory.release(bytes);
     }
 
     /** Registers a new call. */

@@ -1,6 +1,7 @@
 package turtlelab.node.grpc.stream;
 
-import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapTotal;
 
 /**
  * The memory budget for what all streams have handed to their connections. Large responses may fill half of it. The
@@ -14,23 +15,22 @@ public final class SendBudget {
     private static final int MAX_WINDOW = 64 * 1024;
     private static final int WINDOWS_IN_FREE_SPACE = 128;
 
-    private final long capacity;
-    private final AtomicLong used = new AtomicLong();
+    private final HeapAccount memory;
 
     public SendBudget(long capacity) {
-        this.capacity = capacity;
+        this.memory = HeapTotal.OF_PROCESS.openAccount(capacity);
     }
 
     /** The bytes that one stream may currently buffer. */
     int window() {
-        return Math.clamp((capacity - used.get()) / WINDOWS_IN_FREE_SPACE, MIN_WINDOW, MAX_WINDOW);
+        return Math.clamp(memory.available() / WINDOWS_IN_FREE_SPACE, MIN_WINDOW, MAX_WINDOW);
     }
 
     boolean hasRoomForLarge(long bytes) {
-        return used.get() + bytes <= capacity / 2;
+        return memory.used() + bytes <= memory.limit() / 2 && bytes <= memory.available() / 2;
     }
 
     void add(long bytes) {
-        used.addAndGet(bytes);
+        memory.add(bytes);
     }
 }

@@ -5,50 +5,44 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.node.base.HeapAccount;
 
 /**
  * An asynchronous semaphore over bytes with a FIFO wait queue. Thread-safe, non-blocking, and
  * lock-free while there are no waiters.
  */
 public final class ByteSemaphore {
-    private final long capacity;
+    private final HeapAccount memory;
     private final int maxWaiters;
-    private final AtomicLong used = new AtomicLong();
+
     private final Deque<Waiter> waiting = new ArrayDeque<>();
     private volatile boolean hasWaiters;
 
     private record Waiter(long need, CompletableFuture<Boolean> granted) {}
 
     /**
-     * @param capacity the capacity
+     * Creates a semaphore over an account.
+     *
      * @param maxWaiters the queue length at which new waiters are rejected
      */
-    public ByteSemaphore(long capacity, int maxWaiters) {
-        this.capacity = capacity;
+    public ByteSemaphore(HeapAccount memory, int maxWaiters) {
+        this.memory = memory;
         this.maxWaiters = maxWaiters;
     }
 
     /** The total capacity in bytes. */
     public long capacity() {
-        return capacity;
+        return memory.limit();
     }
 
     /** The bytes currently acquired. */
     public long used() {
-        return used.get();
+        return memory.used();
     }
 
     /** Acquires the bytes immediately, ahead of any waiters, or returns false. */
     public boolean tryAcquire(long more) {
-        long now = used.get();
-        while (more <= capacity - now) {
-            if (used.compareAndSet(now, now + more)) {
-                return true;
-            }
-            now = used.get();
-        }
-        return false;
+        return memory.tryAcquire(more);
     }
 
     /** Queues for the bytes, which are acquired if the result completes with true. */
@@ -57,7 +51,7 @@ public final class ByteSemaphore {
         synchronized (waiting) {
             if (waiting.isEmpty() && tryAcquire(need)) {
                 waiter.granted.complete(true);
-            } else if (need > capacity || waiting.size() >= maxWaiters) {
+            } else if (need > memory.limit() || waiting.size() >= maxWaiters) {
                 waiter.granted.complete(false);
             } else {
                 waiting.add(waiter);
@@ -72,7 +66,7 @@ public final class ByteSemaphore {
 
     /** Releases bytes and grants them to waiters. */
     public void release(long counted) {
-        used.addAndGet(-counted);
+        memory.release(counted);
         if (hasWaiters) {
             grantWaiters();
         }
@@ -97,8 +91,22 @@ public final class ByteSemaphore {
                     unclaimed += waiter.need; // The wait was cancelled.
                 }
             }
-            used.addAndGet(-unclaimed);
-        } while (unclaimed > 0);
+            memory.release(unclaimed);
+        } while (unclaimed > 0 || rejectStarvedWaiter());
+    }
+
+    /** Rejects the first waiter if other accounts hold the memory that it needs, since no release would wake it. */
+    private boolean rejectStarvedWaiter() {
+        Waiter starved;
+        synchronized (waiting) {
+            starved = waiting.peek();
+            if (starved == null || memory.used() > 0 || starved.need <= memory.available()) {
+                return false;
+            }
+            waiting.remove();
+        }
+        starved.granted.complete(false);
+        return true;
     }
 
     private List<Waiter> next() {

@@ -3,6 +3,9 @@ package turtlelab.node.listener.admission;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapShares;
+import turtlelab.node.base.HeapTotal;
 
 /**
  * A memory budget for all client requests, of any protocol. Each request reserves its declared
@@ -16,7 +19,7 @@ public final class RequestBudget {
     /** The minimum capacity of the wait queue; bytes read of waiting requests are off-heap. */
     private static final int MIN_QUEUE_CAPACITY = 512;
 
-    private final ByteSemaphore small;
+    private final HeapAccount small;
     private final ByteSemaphore large;
     private final Duration timeout;
 
@@ -26,8 +29,10 @@ public final class RequestBudget {
      * @param timeout how long a large request may wait
      */
     public RequestBudget(long bytes, Duration timeout) {
-        this.small = new ByteSemaphore(bytes, 0);
-        this.large = new ByteSemaphore(bytes, Math.clamp(bytes / SMALL_BYTES, MIN_QUEUE_CAPACITY, Integer.MAX_VALUE));
+        this.small = HeapTotal.OF_PROCESS.openAccount(bytes);
+        this.large = new ByteSemaphore(
+                HeapTotal.OF_PROCESS.openAccount(bytes, HeapShares.MESSAGE_RESERVE),
+                Math.clamp(bytes / SMALL_BYTES, MIN_QUEUE_CAPACITY, Integer.MAX_VALUE));
         this.timeout = timeout;
     }
 

@@ -23,8 +23,9 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.VirtualThreads;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.HeapAccount;
 import turtlelab.node.base.HeapShares;
-import turtlelab.node.listener.admission.ByteSemaphore;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.listener.admission.ConnectionLimit;
 import turtlelab.node.tls.AcceptedConnection;
 import turtlelab.node.tls.TlsConnection;
@@ -34,8 +35,11 @@ import turtlelab.node.tls.TlsConnection;
  * no listening socket.
  */
 final class HandoffConnector extends AbstractConnector {
+    private static final int CONNECTION_BYTES = 4 * 1024;
+
     private final Selection selection;
-    private final ByteSemaphore headerMemory = new ByteSemaphore(HeapShares.HEADERS, 0);
+    private final HeapAccount headerMemory = HeapTotal.OF_PROCESS.openAccount(HeapShares.HEADERS);
+    private final ConnectionLimit connections = new ConnectionLimit(CONNECTION_BYTES);
 
     HandoffConnector(Server server, HttpConfiguration http) {
         super(server, null, null, null, 0, new GoFraming.Connections(http));
@@ -56,7 +60,7 @@ final class HandoffConnector extends AbstractConnector {
 
     /** Takes a connection in non-blocking mode, with what was read of it. */
     void adopt(AcceptedConnection accepted) throws IOException {
-        ConnectionLimit.check(getConnectedEndPoints().size());
+        connections.check();
         selection.accept(accepted.socket(), accepted);
     }
 
@@ -92,10 +96,12 @@ final class HandoffConnector extends AbstractConnector {
         protected void endPointOpened(EndPoint endPoint) {
             super.endPointOpened(endPoint);
             onEndPointOpened(endPoint);
+            connections.add(((PrefixEndPoint) endPoint).tls.isPresent());
         }
 
         @Override
         protected void endPointClosed(EndPoint endPoint) {
+            connections.remove(((PrefixEndPoint) endPoint).tls.isPresent());
             onEndPointClosed(endPoint);
             super.endPointClosed(endPoint);
         }

@@ -1,6 +1,6 @@
 package turtlelab.node.listener.http;
 
-import turtlelab.node.listener.admission.ByteSemaphore;
+import turtlelab.node.base.HeapAccount;
 
 /**
  * One connection's memory reservation for request headers beyond the usual few kilobytes. Jetty's
@@ -12,12 +12,12 @@ final class HeaderBudget {
 
     private static final int FREE_BYTES = 8 * 1024;
 
-    private final ByteSemaphore memory;
+    private final HeapAccount memory;
     private long reserved;
     private boolean released;
 
     /** Creates a budget that draws on shared memory. */
-    HeaderBudget(ByteSemaphore memory) {
+    HeaderBudget(HeapAccount memory) {
         this.memory = memory;
     }
 

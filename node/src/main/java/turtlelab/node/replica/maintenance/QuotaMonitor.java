@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Command;
@@ -30,6 +31,7 @@ public final class QuotaMonitor {
     private final Limits limits;
     private final MaintenanceAccess replica;
     private final Function<Command, CompletableFuture<Outcome>> proposer;
+    private final DataAccount heap = new DataAccount(HeapTotal.OF_PROCESS);
     private final AtomicBoolean raising = new AtomicBoolean();
     private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -76,6 +78,8 @@ public final class QuotaMonitor {
      * Raises the alarm if commands proposed by other members have filled this one. Timer thread.
      */
     public void tick() {
+        var memory = replica.view().memory();
+        heap.update(memory.data().heapBytes() + memory.accountBytes());
         if (isRaised()) {
             return;
         }
@@ -85,9 +89,19 @@ public final class QuotaMonitor {
         }
     }
 
+    /** Whether clients hold the memory that more data would need. */
+    public boolean isHeapExhausted() {
+        return heap.isExhausted();
+    }
+
+    /** Returns the data's memory to the total, since the process may outlive this member. */
+    public void close() {
+        heap.close();
+    }
+
     private boolean fits(long cost, boolean makesRevision) {
-        return fitsFile(cost)
-                && (!replica.view().memory().data().exceeds(limits.data) || (makesRevision && isWaitingForARevision()));
+        boolean isFull = heap.isExhausted() || replica.view().memory().data().exceeds(limits.data);
+        return fitsFile(cost) && (!isFull || (makesRevision && isWaitingForARevision()));
     }
 
     /**
@@ -128,6 +142,11 @@ public final class QuotaMonitor {
                     limits.data.heapBytes() >> 20,
                     memory.index().offHeapBytes() >> 20,
                     limits.data.offHeapBytes() >> 20);
+        } else if (heap.isExhausted()) {
+            LOG.warn(
+                    "no space: the data uses {} MB of heap, and connections, streams and watches use the rest;"
+                            + " close some and disarm the alarm, or give this member a larger heap (TURTLED_HEAP)",
+                    memory.data().heapBytes() >> 20);
         } else {
             LOG.warn(
                     "no space: the state file has reached its quota of {} bytes;"

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.EtcdError;
 
 class OpenStreamsTest {
-    private final OpenStreams streams = new OpenStreams(() -> 100);
+    private final OpenStreams streams = new OpenStreams(100);
     private final RecordingSink call = new RecordingSink();
 
     @Test

@@ -33,7 +33,7 @@ final class EchoPort implements AutoCloseable {
 
     EchoPort() throws Exception {
         try (var opening = new Closer()) {
-            var api = new V3Api(List.of(), List.of(echo.rpc()), () -> 0);
+            var api = new V3Api(List.of(), List.of(echo.rpc()));
             var limits = RequestLimits.STANDARD;
             var rpc = opening.add(RpcServer.start(
                     api, echo.replica, AdmissionConfig.of(limits, new ThrowingHandler()), KeepalivePolicy.STANDARD));

@@ -2,7 +2,9 @@ package turtlelab.node.http.v2.watch;
 
 import io.javalin.http.Context;
 import java.io.IOException;
+import turtlelab.node.base.HeapAccount;
 import turtlelab.node.base.HeapShares;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.listener.http.DisconnectDetector;
@@ -17,6 +19,7 @@ public final class V2WatchService implements AutoCloseable {
     private final Replica replica;
     private final TimeSource time;
     private final V2WatchHub hub;
+    private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.V2_WATCHES);
     private final DisconnectDetector disconnects = DisconnectDetector.start();
 
     /** Subscribes to the replica's v2 events. */
@@ -29,7 +32,7 @@ public final class V2WatchService implements AutoCloseable {
 
     /** Whether another watch would exceed their budget. */
     public boolean isFull() {
-        return hub.watchers() >= HeapShares.V2_WATCHES / WATCH_BYTES;
+        return memory.available() < WATCH_BYTES;
     }
 
     /** The watcher registry, for statistics. */
@@ -48,9 +51,13 @@ public final class V2WatchService implements AutoCloseable {
         ctx.status(200);
         var poll = LongPoll.begin(ctx, time);
         ctx.future(() -> {
+            memory.add(WATCH_BYTES);
             var watcher = hub.open(options, poll);
             var registration = disconnects.watch(poll.connection(), watcher::end);
-            return poll.whenEnded().thenRun(registration::close);
+            return poll.whenEnded().thenRun(() -> {
+                memory.release(WATCH_BYTES);
+                registration.close();
+            });
         });
     }
 

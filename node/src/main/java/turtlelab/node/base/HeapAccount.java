@@ -1,0 +1,63 @@
+package turtlelab.node.base;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The heap that one resource uses, within its own limit and the {@link HeapTotal}. Thread-safe and lock-free. Accounts
+ * that acquire at the same moment may overdraw the total by one acquisition each.
+ */
+public final class HeapAccount {
+    private final HeapTotal total;
+    private final long limit;
+    private final long reserve;
+    private final AtomicLong used = new AtomicLong();
+
+    HeapAccount(HeapTotal total, long limit, long reserve) {
+        this.total = total;
+        this.limit = limit;
+        this.reserve = reserve;
+    }
+
+    public long limit() {
+        return limit;
+    }
+
+    public long used() {
+        return used.get();
+    }
+
+    /** The bytes that could be acquired now. */
+    public long available() {
+        return availableAt(used.get());
+    }
+
+    public boolean tryAcquire(long bytes) {
+        for (long before = used.get(); bytes <= availableAt(before); before = used.get()) {
+            if (used.compareAndSet(before, before + bytes)) {
+                updateTotal(before, before + bytes);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Counts memory that cannot be refused, or that the caller has found available. */
+    public void add(long bytes) {
+        long before = used.getAndAdd(bytes);
+        updateTotal(before, before + bytes);
+    }
+
+    public void release(long bytes) {
+        add(-bytes);
+    }
+
+    private long availableAt(long usedBytes) {
+        return Math.clamp(limit - usedBytes, 0, Math.max(0, reserve - usedBytes) + Math.max(0, total.free()));
+    }
+
+    private void updateTotal(long before, long after) {
+        if (before > reserve || after > reserve) {
+            total.draw(Math.max(after, reserve) - Math.max(before, reserve));
+        }
+    }
+}
