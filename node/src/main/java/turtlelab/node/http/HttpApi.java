@@ -21,6 +21,7 @@ import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.http.gateway.JsonGateway;
 import turtlelab.node.http.health.HealthEndpoint;
+import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.replica.ReplicaSettings;
 
@@ -46,7 +47,7 @@ final class HttpApi {
     private final HealthEndpoint health;
     private final ProbeEndpoints probes;
     private final MetricsHandler metrics;
-    private final BodyBudget bodies;
+    private final BodyReader bodies;
 
     /**
      * The routes to the calls.
@@ -61,7 +62,7 @@ final class HttpApi {
         this.version = settings.version();
         this.gateway = new JsonGateway(api, limits, requestTimeout.plus(GATEWAY_MARGIN), METHODS);
         this.health = health;
-        this.bodies = new BodyBudget(rpc.requests());
+        this.bodies = new BodyReader(rpc.requests(), limits.requestBytes());
         this.probes = new ProbeEndpoints(services.replica(), requestTimeout, services.registry());
         this.metrics = new MetricsHandler(services, api, rpc.traffic());
         health.addTo(metrics.endpoint());
@@ -77,9 +78,11 @@ final class HttpApi {
             gateway.addTo(config.jetty);
         }
         config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeHostFilter(access)));
-        // The last filter, so that requests rejected earlier are not charged.
-        config.routes.before(this::admit);
-        config.routes.after(bodies::release);
+        config.routes.before(this::rejectIgnoredCommonName);
+        bodies.addTo(config);
+        config.routes.exception(
+                BodyReader.NoMemoryException.class,
+                (_, request) -> GoHttpErrors.error(request, 429, EtcdError.TOO_MANY_REQUESTS.text()));
     }
 
     private void addTo(RoutesConfig routes) {
@@ -114,15 +117,12 @@ final class HttpApi {
                                 + " a proxy must offer only h2 in ALPN, or pass TCP through");
     }
 
-    private void admit(Context request) throws InterruptedException {
+    private void rejectIgnoredCommonName(Context request) {
         if (hasIgnoredCommonName(request)) {
             GoHttpErrors.error(
                     request,
                     400,
                     "CommonName of client sending a request against gateway will be ignored and not used as expected");
-            request.skipRemainingHandlers();
-        } else if (!gateway.isStream(request.path()) && !bodies.admit(request)) {
-            GoHttpErrors.error(request, 429, EtcdError.TOO_MANY_REQUESTS.text());
             request.skipRemainingHandlers();
         }
     }

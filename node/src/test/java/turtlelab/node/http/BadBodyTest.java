@@ -1,7 +1,6 @@
 package turtlelab.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -11,6 +10,8 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 
@@ -64,28 +65,28 @@ class BadBodyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Transfer-Encoding: chunked", "Content-Length: 2000000"})
+    void anUnfinishedBodyHindersNoLargeRequest(String framing) throws Exception {
+        try (var unfinished = client(HEAD + "Expect: 100-continue\r\n" + framing + "\r\n\r\n")) {
+            assertThat(statusLine(unfinished)).as("the node reads the body").contains(" 100 ");
+
+            assertThat(putValueOf(100_000)).isEqualTo(200);
+        }
+    }
+
     @Test
-    void aRequestThatGetsNoMemoryIsRejectedAsTooManyRequests() throws Exception {
-        long longest = BodyBudget.MAX_BODY_BYTES;
-        try (var first = client(HEAD + "Content-Length: " + longest + "\r\n\r\n{")) {
-            awaitNoMoreMemory();
-            assertThat(first.getInputStream().available()).isZero();
-        }
-        try (var client = client(HEAD + "Content-Length: 2\r\n\r\n{}")) {
-            assertThat(statusLine(client)).contains(" 400 "); // an empty key: it was read
+    void aBodyThatStallsBeyondTheMemoryForBodiesIsRefused() throws Exception {
+        try (var stalled = client(HEAD + "Content-Length: 2000000\r\n\r\n" + " ".repeat(BUDGET_BYTES + 100_000))) {
+            assertThat(statusLine(stalled)).contains(" 429 ");
+
+            assertThat(putValueOf(BUDGET_BYTES + 100_000)).isEqualTo(200);
         }
     }
 
-    /** Waits until the earlier requests have been admitted. */
-    private void awaitNoMoreMemory() {
-        eventually("a large request is refused", this::statusOfALargeRequest, it -> it.contains(" 429 "));
-    }
-
-    private String statusOfALargeRequest() throws IOException {
-        try (var late = client(HEAD + "Content-Length: " + BodyBudget.MAX_BODY_BYTES + "\r\n\r\n{")) {
-            late.shutdownOutput(); // do not wait for a request that is admitted after all
-            return statusLine(late);
-        }
+    private int putValueOf(int characters) throws Exception {
+        var put = "{\"key\":\"YQ==\",\"value\":\"" + "A".repeat(characters) + "\"}";
+        return TestHttpResponse.of("POST", port.url() + "/v3/kv/put", put).status();
     }
 
     private Socket client(String request) throws IOException {

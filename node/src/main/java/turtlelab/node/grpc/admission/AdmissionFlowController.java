@@ -26,9 +26,6 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     /** The connection window. Streams are limited individually, so it just must not run out. */
     private static final int CONNECTION_WINDOW = 1 << 20;
 
-    /** An admitted client must send the rest in time, since others wait for its memory. */
-    private static final int RECEIVE_TIMEOUT_SECONDS = 60;
-
     private static final int PREFIX = 5;
 
     private final ChannelHandlerContext context;
@@ -75,6 +72,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
             state = new StreamAdmission();
             stream.setProperty(stateKey, state);
         }
+        state.idleSeconds = 0;
         long announced = state.messages.read(data);
         if (announced != MessageLengths.NONE && !state.closed) {
             admit(stream, state, announced);
@@ -117,6 +115,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
             await(stream, state, length);
         } else if (admission.budget().tryAcquire(length)) {
             state.reserved = length;
+            superviseArrival(stream, state);
         } else {
             reject(stream, state);
         }
@@ -169,9 +168,28 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         widen(stream, state);
         consumeDeferred(stream, state);
         context.flush();
+        superviseArrival(stream, state);
+    }
+
+    private void superviseArrival(Http2Stream stream, StreamAdmission state) {
         if (!state.messages.isComplete()) {
-            Runnable end = () -> reject(stream, state);
-            state.deadline = context.executor().schedule(end, RECEIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            state.idleSeconds = 0;
+            state.admittedSeconds = 0;
+            state.deadline = context.executor()
+                    .scheduleWithFixedDelay(() -> rejectIfLate(stream, state), 1, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Runs once a second. It counts its runs, so that a pause of this process is not blamed on the client. */
+    private void rejectIfLate(Http2Stream stream, StreamAdmission state) {
+        if (windowSize(stream) <= 0 && RequestBudget.isSmall(state.reserved)) {
+            return; // The call has not asked for this request yet, so the client cannot send it.
+        }
+        boolean isStalled = ++state.idleSeconds >= RequestBudget.STALL_TIMEOUT.toSeconds();
+        boolean holdsUpOthers =
+                !RequestBudget.isSmall(state.reserved) && admission.budget().hasWaiters();
+        if (++state.admittedSeconds >= RequestBudget.RECEIVE_TIMEOUT.toSeconds() || (isStalled && holdsUpOthers)) {
+            reject(stream, state);
         }
     }
 

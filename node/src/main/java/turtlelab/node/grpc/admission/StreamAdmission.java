@@ -18,10 +18,12 @@ final class StreamAdmission {
     /** Bytes consumed while waiting; they are returned to the window on admission. */
     int deferredBytes;
 
-    /** The deadline for the rest of the message. */
+    /** The periodic check that the rest of the message arrives in time. */
     @Nullable
     Future<?> deadline;
 
+    int admittedSeconds;
+    int idleSeconds;
     boolean closed;
 
     boolean isWaiting() {

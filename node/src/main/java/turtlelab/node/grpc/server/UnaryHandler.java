@@ -14,6 +14,7 @@ import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.admission.Http2Call;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
+import turtlelab.node.listener.admission.RequestBudget;
 import turtlelab.node.replica.Replica;
 
 /**
@@ -100,6 +101,9 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
             observer.accept(rpcResult);
             if (rpcResult instanceof RpcResult.Ok<A>(var message, var held)) {
                 var parts = held.parts();
+                if (parts.isPresent() || !RequestBudget.isSmall(message.getSerializedSize())) {
+                    stream.releaseRequest(); // The call stays open for as long as its client does not read.
+                }
                 if (parts.isPresent()) {
                     new LargeRangeSender(stream, traffic).start(message, parts.get(), held);
                     return;

@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -33,6 +33,7 @@ import turtlelab.node.http.GoHttpErrors;
 import turtlelab.node.http.gateway.websocket.JsonCall;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
 import turtlelab.node.http.gateway.websocket.WebSocketRoutes;
+import turtlelab.node.listener.http.BodyReader;
 
 /**
  * The JSON gateway: the v3 gRPC calls over HTTP, under every prefix that etcd releases have used.
@@ -51,7 +52,6 @@ public final class JsonGateway {
     private final RequestLimits limits;
     private final Duration timeout;
     private final List<HandlerType> methods;
-    private final Set<String> streams = new HashSet<>();
 
     /**
      * Creates the gateway.
@@ -64,9 +64,6 @@ public final class JsonGateway {
         this.limits = limits;
         this.timeout = timeout;
         this.methods = methods;
-        for (var prefix : PREFIXES) {
-            api.streaming().forEach(call -> streams.add(prefix + call.path()));
-        }
     }
 
     /**
@@ -175,30 +172,35 @@ public final class JsonGateway {
         responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
     }
 
-    /** Whether a path is a streaming call, whose body may last hours and is read incrementally. */
-    public boolean isStream(String path) {
-        return streams.contains(path);
-    }
-
     private <Q extends Message, A extends Message> void serve(Context request, Rpc<Q, A> call)
             throws IOException, InterruptedException {
+        var result = readAndInvoke(request, call);
+        BodyReader.release(request);
+        if (result.isPresent()) {
+            respond(request, result.get());
+        }
+    }
+
+    /** Returns nothing after it has refused the request. The body does not outlive this method. */
+    private <Q extends Message, A extends Message> Optional<RpcResult<A>> readAndInvoke(Context request, Rpc<Q, A> call)
+            throws IOException, InterruptedException {
         int maxBytes = 2 * limits.maxMessageBytes();
-        byte[] body = request.req().getInputStream().readNBytes(maxBytes + 1);
+        byte[] body = BodyReader.read(request, maxBytes + 1);
         if (body.length > maxBytes) {
             tooLarge(request, body.length);
-            return;
+            return Optional.empty();
         }
         try {
             var limit = GrpcTimeout.nanos(request.header(GrpcTimeout.HEADER));
             var message = JsonRequest.read(body, call.method());
-            if (message.getSerializedSize() > limits.maxMessageBytes()) {
-                tooLarge(request, message.getSerializedSize());
-            } else {
-                respond(request, await(call, message, request.headerMap(), limit));
+            if (message.getSerializedSize() <= limits.maxMessageBytes()) {
+                return Optional.of(await(call, message, request.headerMap(), limit));
             }
+            tooLarge(request, message.getSerializedSize());
         } catch (BadJsonException e) {
             fail(request, e.code(), String.valueOf(e.getMessage()));
         }
+        return Optional.empty();
     }
 
     /**

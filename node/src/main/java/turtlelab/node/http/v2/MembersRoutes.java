@@ -14,6 +14,7 @@ import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Outcome.Change;
@@ -207,7 +208,7 @@ final class MembersRoutes {
     }
 
     private static PeerUrlsBody body(Context ctx) throws IOException {
-        return PeerUrlsBody.read(ctx.req().getInputStream().readNBytes(MAX_BODY));
+        return PeerUrlsBody.read(BodyReader.read(ctx, MAX_BODY));
     }
 
     /** The path after the prefix; empty for the list itself. */

@@ -40,6 +40,10 @@ public final class ByteSemaphore {
         return memory.used();
     }
 
+    boolean hasWaiters() {
+        return hasWaiters;
+    }
+
     /** Acquires the bytes immediately, ahead of any waiters, or returns false. */
     public boolean tryAcquire(long more) {
         return memory.tryAcquire(more);

@@ -8,13 +8,22 @@ import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.HeapTotal;
 
 /**
- * A memory budget for all client requests, of any protocol. Each request reserves its declared
- * length before it is read. Small requests have a separate budget, so they pass while large ones
- * wait. Thread-safe and non-blocking.
+ * A memory budget for all client requests, of any protocol. A gRPC request reserves its declared length before it is
+ * read, and an HTTP/1 request once it has arrived. Small requests have a separate budget, so they pass while large
+ * ones wait. Thread-safe and non-blocking.
  */
 public final class RequestBudget {
     /** The largest request that never waits, and the most that is read of a waiting request. */
     public static final int SMALL_BYTES = 16 * 1024;
+
+    /** The time for the rest of a request whose memory others may need. */
+    public static final Duration RECEIVE_TIMEOUT = Duration.ofMinutes(1);
+
+    /** How long a client may send nothing of its request while memory is short. */
+    public static final Duration STALL_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A small request needs this many times its size to be free, so that it leaves room for still smaller ones. */
+    private static final int HEADROOM = 4;
 
     /** The minimum capacity of the wait queue; bytes read of waiting requests are off-heap. */
     private static final int MIN_QUEUE_CAPACITY = 512;
@@ -43,7 +52,7 @@ public final class RequestBudget {
 
     /** Reserves memory for a small request; false if there is not enough. */
     public boolean tryAcquire(long bytes) {
-        return small.tryAcquire(bytes);
+        return HEADROOM * bytes <= small.available() && small.tryAcquire(bytes);
     }
 
     /** Reserves memory for a large request; completes with false on timeout or a full queue. */
@@ -70,6 +79,15 @@ public final class RequestBudget {
         } else {
             large.release(charge(bytes));
         }
+    }
+
+    /** How long a large request may wait for memory. */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    public boolean hasWaiters() {
+        return large.hasWaiters();
     }
 
     /** The bytes currently reserved. */

@@ -1,6 +1,7 @@
 package turtlelab.node.listener.http;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
@@ -34,6 +35,14 @@ public final class ClientConnection {
     /** Disables the idle timeout. */
     public void disableIdleTimeout() {
         endPoint.setIdleTimeout(0);
+    }
+
+    /** Sets a shorter idle timeout, which counts from now. */
+    void shortenIdleTimeout(Duration timeout) {
+        if (endPoint instanceof HandoffConnector.PrefixEndPoint prefixed) {
+            prefixed.notIdle();
+        }
+        endPoint.setIdleTimeout(timeout.toMillis());
     }
 
     /** Restores the idle timeout for the next request. */

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.api.PutRequest;
 import turtlelab.api.PutResponse;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
 
@@ -50,6 +51,22 @@ class AdmissionFlowControllerTest {
             ended.beginWith(100);
 
             assertThat(ended.survivesTheEndOfItsCall()).isTrue();
+        }
+    }
+
+    @Test
+    void aStalledRequestLosesItsMemoryToOneThatWaits() throws Exception {
+        var put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFrom(new byte[100_000]))
+                .build()
+                .toByteArray();
+        try (var port = new TestPort(new RequestLimits(128, 1 << 20, 1 << 20, put.length, TestTimeouts.ofSeconds(30)));
+                var stalled = new EagerHttp2Client(port.address(), "/etcdserverpb.KV/Put", put);
+                var waiting = new EagerHttp2Client(port.address(), "/etcdserverpb.KV/Put", put)) {
+            stalled.beginWith(100);
+            waiting.beginWith(100);
+
+            assertThat(PutResponse.parseFrom(waiting.finish()).hasHeader()).isTrue();
         }
     }
 }

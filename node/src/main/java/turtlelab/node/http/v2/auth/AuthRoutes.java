@@ -15,6 +15,7 @@ import turtlelab.node.http.v2.wire.GoEscapes;
 import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
@@ -230,6 +231,6 @@ public final class AuthRoutes {
     }
 
     private static AuthBody body(Context ctx) throws IOException, AuthBody.InvalidException {
-        return AuthBody.read(ctx.req().getInputStream().readNBytes(MAX_BODY));
+        return AuthBody.read(BodyReader.read(ctx, MAX_BODY));
     }
 }

@@ -15,6 +15,7 @@ import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.http.v2.wire.V2Callers;
+import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2WatchResult;
@@ -65,7 +66,7 @@ public final class KeysRoutes {
         return GoForm.read(new GoForm.Source(
                 method.equals("PUT") || method.equals("POST"),
                 ctx.req().getContentType(),
-                ctx.req().getInputStream(),
+                maxBytes -> BodyReader.read(ctx, maxBytes),
                 query == null ? "" : query));
     }
 

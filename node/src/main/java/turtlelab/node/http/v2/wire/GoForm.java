@@ -1,8 +1,6 @@
 package turtlelab.node.http.v2.wire;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -22,14 +20,18 @@ public final class GoForm {
     /** Far more than v2 uses; a map of millions would take a hundred times the body's size. */
     static final int MAX_NAMES = 1000;
 
-    private static final int SHORT_BODY = 1024;
     private static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
     private final Map<String, String> values = new LinkedHashMap<>();
     private @Nullable String failure;
 
     /** The parts of a request that carry parameters. */
-    public record Source(boolean usesBody, @Nullable String contentType, InputStream body, String query) {}
+    public record Source(boolean usesBody, @Nullable String contentType, Body body, String query) {}
+
+    /** A body that is read only if it holds parameters. */
+    public interface Body {
+        byte[] read(int maxBytes) throws IOException;
+    }
 
     private GoForm() {}
 
@@ -71,26 +73,13 @@ public final class GoForm {
             }
         }
         if (type.essence().equals(URL_ENCODED)) {
-            var body = readUpToLimit(source.body);
+            var body = source.body.read(MAX_BODY + 1);
             if (body.length > MAX_BODY) {
                 failure = "http: POST too large";
             } else {
                 parse(new String(body, StandardCharsets.UTF_8));
             }
         }
-    }
-
-    /** Reads in two steps, since most forms are far shorter than the buffer of a long read. */
-    private static byte[] readUpToLimit(InputStream body) throws IOException {
-        var start = body.readNBytes(SHORT_BODY);
-        if (start.length < SHORT_BODY) {
-            return start;
-        }
-        var rest = body.readNBytes(MAX_BODY + 1 - SHORT_BODY);
-        return ByteBuffer.allocate(start.length + rest.length)
-                .put(start)
-                .put(rest)
-                .array();
     }
 
     private void parse(String query) {

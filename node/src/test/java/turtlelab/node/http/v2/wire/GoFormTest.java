@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ class GoFormTest {
     }
 
     private static GoForm form(String query) throws IOException {
-        return GoForm.read(new GoForm.Source(false, null, InputStream.nullInputStream(), query));
+        return GoForm.read(new GoForm.Source(false, null, _ -> new byte[0], query));
     }
 
     @Test
@@ -44,7 +43,7 @@ class GoFormTest {
         ByteMutator.fuzz(List.of(sample.getBytes(UTF_8)), 4_000, bytes -> {
             var parts = (new String(bytes, ISO_8859_1) + "\n\n").split("\n", -1);
             var body = new ByteArrayInputStream(parts[1].getBytes(ISO_8859_1));
-            return GoForm.read(new GoForm.Source(true, parts[0], body, parts[2]))
+            return GoForm.read(new GoForm.Source(true, parts[0], body::readNBytes, parts[2]))
                     .failure()
                     .isEmpty();
         });

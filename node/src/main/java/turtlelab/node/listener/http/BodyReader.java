@@ -1,0 +1,175 @@
+package turtlelab.node.listener.http;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.javalin.config.JavalinConfig;
+import io.javalin.config.Key;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapTotal;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.listener.admission.RequestBudget;
+
+/**
+ * A reader of HTTP/1 request bodies. A body is charged for its bytes as they arrive, and enters the request budget only
+ * when it is complete. So a client that announces much and sends little holds up no other request.
+ *
+ * <p>Incomplete bodies could fill their memory and then wait for each other. One at a time may therefore overdraw it,
+ * as long as its client keeps sending. Thread-safe; blocks.
+ */
+public final class BodyReader {
+    private static final Key<BodyReader> KEY = new Key<>(BodyReader.class.getName());
+    private static final String CHARGED = BodyReader.class.getName();
+
+    /** The beginning of a body, which is read without asking for memory. */
+    private static final int FIRST_STEP_BYTES = 2 * 1024;
+
+    private static final int MAX_STEP_BYTES = 64 * 1024;
+
+    /** The first step, the request and the stack of a thread that waits for its client. */
+    private static final int THREAD_BYTES = 16 * 1024;
+
+    /** Parsing copies a body. */
+    private static final int COPIES = 2;
+
+    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(100);
+
+    private final RequestBudget requests;
+    private final HeapAccount threads = HeapTotal.OF_PROCESS.openAccount(Long.MAX_VALUE, 0);
+    private final HeapAccount arriving;
+    private final Semaphore overdraft = new Semaphore(1, true);
+
+    /** Thrown for a body that gets no memory in time. */
+    public static final class NoMemoryException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** Creates a reader whose incomplete bodies may take this many bytes. */
+    public BodyReader(RequestBudget requests, long arrivingBytes) {
+        this.requests = requests;
+        this.arriving = HeapTotal.OF_PROCESS.openAccount(arrivingBytes);
+    }
+
+    /** Makes this the reader of a server's routes. */
+    public void addTo(JavalinConfig config) {
+        config.appData(KEY, this);
+        config.routes.after(BodyReader::release);
+    }
+
+    /** Reads a request's body once, up to a length, and charges it until {@link #release} or the response's end. */
+    public static byte[] read(Context request, int maxBytes) throws IOException {
+        try (var upload = request.appData(KEY).new Upload(request)) {
+            return upload.read(maxBytes);
+        }
+    }
+
+    /** Releases the memory of a handled request. Call it before a response that may have to wait for its client. */
+    public static void release(Context request) {
+        Long charge = request.attribute(CHARGED);
+        if (charge != null) {
+            request.attribute(CHARGED, null);
+            request.appData(KEY).requests.release(charge);
+        }
+    }
+
+    /** One body while it arrives. */
+    private final class Upload implements AutoCloseable {
+        private final Context request;
+        private final ClientConnection connection;
+        private long reserved;
+        private Duration waited = Duration.ZERO;
+        private boolean isOverdrawing;
+        private long overdraftDeadline;
+
+        Upload(Context request) {
+            this.request = request;
+            this.connection = ClientConnection.of(request.req());
+            threads.add(THREAD_BYTES);
+        }
+
+        byte[] read(int maxBytes) throws IOException {
+            var parts = new ArrayList<byte[]>();
+            int size = 0;
+            int step = Math.min(FIRST_STEP_BYTES, maxBytes);
+            while (true) {
+                parts.add(readPart(step));
+                size += parts.getLast().length;
+                if (parts.getLast().length < step || size == maxBytes) {
+                    break;
+                }
+                step = Math.min(Math.min(size, MAX_STEP_BYTES), maxBytes - size);
+                reserve(step);
+            }
+            admit((long) COPIES * size);
+            var body = ByteBuffer.allocate(size);
+            parts.forEach(body::put);
+            return body.array();
+        }
+
+        private byte[] readPart(int bytes) throws IOException {
+            var input = request.req().getInputStream();
+            if (!isOverdrawing) {
+                return input.readNBytes(bytes);
+            }
+            var part = ByteBuffer.allocate(bytes);
+            connection.shortenIdleTimeout(RequestBudget.STALL_TIMEOUT);
+            try {
+                while (!TimeSource.SYSTEM.isPast(overdraftDeadline)) {
+                    int count = input.read(part.array(), part.position(), part.remaining());
+                    if (count < 0 || !part.position(part.position() + count).hasRemaining()) {
+                        return Arrays.copyOf(part.array(), part.position());
+                    }
+                }
+            } catch (IOException e) {
+                if (!(e.getCause() instanceof TimeoutException)) {
+                    throw e;
+                }
+            } finally {
+                connection.restoreIdleTimeout();
+            }
+            throw new NoMemoryException();
+        }
+
+        private void reserve(int bytes) throws NoMemoryException {
+            while (!isOverdrawing && !arriving.tryAcquire(bytes)) {
+                if (waited.compareTo(requests.timeout()) >= 0) {
+                    throw new NoMemoryException();
+                }
+                waited = waited.plus(RECHECK_INTERVAL);
+                isOverdrawing = Uninterruptibles.tryAcquireUninterruptibly(
+                        overdraft, RECHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+                overdraftDeadline = TimeSource.SYSTEM.deadline(RequestBudget.RECEIVE_TIMEOUT);
+            }
+            if (isOverdrawing) {
+                arriving.add(bytes);
+            }
+            reserved += bytes;
+        }
+
+        private void admit(long charge) throws NoMemoryException {
+            boolean isAdmitted = RequestBudget.isSmall(charge)
+                    ? requests.tryAcquire(charge)
+                    : requests.acquire(charge).join();
+            if (!isAdmitted) {
+                throw new NoMemoryException();
+            }
+            request.attribute(CHARGED, charge);
+        }
+
+        @Override
+        public void close() {
+            threads.release(THREAD_BYTES);
+            arriving.release(reserved);
+            if (isOverdrawing) {
+                overdraft.release();
+            }
+        }
+    }
+}
