@@ -88,6 +88,9 @@ public final class HeapShares {
     /** Each has a connection of its own.  */
     public static final long V2_WATCHES = part(8);
 
+    /** Large v2 responses and events that wait for their clients. */
+    public static final long V2_RESPONSES = part(8);
+
     /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));
 

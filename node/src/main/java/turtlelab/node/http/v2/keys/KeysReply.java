@@ -3,20 +3,23 @@ package turtlelab.node.http.v2.keys;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
+import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.http.v2.wire.V2EventJson;
 import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
 /** The response to a keys request: status, etcd's headers and body. */
 public record KeysReply(int status, Map<String, String> headers, Body body) {
 
-    /** JSON that is produced as it is sent, since a listing may be as large as the tree. */
-    public interface Body {
-        /** Passes long text on in parts, and returns the rest. */
-        String write(Consumer<String> overflow);
+    /** The JSON of a response. */
+    public sealed interface Body {
+        record Text(String json) implements Body {}
+
+        /** An event that is serialized as it is sent, since a listing may be as large as the tree. */
+        record OfEvent(V2Result.Event event, Instant now) implements Body {}
     }
 
     /** The response for a result of the v2 store. */
@@ -29,9 +32,7 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
                 yield new KeysReply(
                         event.created() ? 201 : 200,
                         headers,
-                        brief
-                                ? _ -> V2EventJson.actionOnly(event)
-                                : overflow -> V2EventJson.write(event, now, overflow));
+                        brief ? new Body.Text(V2EventJson.actionOnly(event)) : new Body.OfEvent(event, now));
             }
             case V2Result.Error error -> error(replica, error);
             case V2Result.Expired _ -> throw new IllegalStateException("an expiry cannot result from an HTTP request");
@@ -43,6 +44,13 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
         return error(replica, new V2Result.Error(code, cause, 0));
     }
 
+    /** The response in place of one that gets no memory. Clients repeat a request after 500, so a write gets 400. */
+    static KeysReply crowded(Replica replica, V2Action action) {
+        return action == V2Action.GET
+                ? failed(replica, EtcdError.READS_CROWDED.text())
+                : refused(replica, V2Code.INVALID_FORM, EtcdError.ANSWERS_CROWDED.text());
+    }
+
     /** The response for a Raft failure. */
     static KeysReply failed(Replica replica, String cause) {
         return refused(replica, V2Code.RAFT_INTERNAL, cause);
@@ -52,7 +60,7 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
         var headers = new LinkedHashMap<String, String>();
         headers.put(V2Replies.CLUSTER_ID, replica.clusterId().hex());
         headers.put("X-Etcd-Index", Long.toString(error.index()));
-        return new KeysReply(status(error.code()), headers, _ -> V2EventJson.of(error));
+        return new KeysReply(status(error.code()), headers, new Body.Text(V2EventJson.of(error)));
     }
 
     private static boolean mayBeBrief(V2Result.Event event) {

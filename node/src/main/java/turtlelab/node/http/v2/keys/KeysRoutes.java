@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.keys.KeysService.Response;
 import turtlelab.node.http.v2.watch.V2WatchService;
@@ -15,6 +15,8 @@ import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.http.v2.wire.V2Callers;
+import turtlelab.node.http.v2.wire.V2EventWriter;
+import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2WatchFilter;
@@ -31,8 +33,15 @@ public final class KeysRoutes {
     private final TimeSource time;
     private final KeysService service;
     private final V2WatchService watchService;
+    private final V2ResponseBudget responses;
 
-    public KeysRoutes(Replica replica, TimeSource time, KeysService service, V2WatchService watchService) {
+    public KeysRoutes(
+            Replica replica,
+            TimeSource time,
+            KeysService service,
+            V2WatchService watchService,
+            V2ResponseBudget responses) {
+        this.responses = responses;
         this.replica = replica;
         this.time = time;
         this.service = service;
@@ -44,12 +53,22 @@ public final class KeysRoutes {
     }
 
     private void handle(Context ctx) throws IOException, InterruptedException {
-        switch (service.handle(rawRequest(ctx))) {
-            case Response.Ready(var reply) -> send(ctx, reply);
-            case Response.Later(var reply) ->
-                send(ctx, ReplicaFutures.awaitOr(reply, () -> service::timedOut).get());
-            case Response.Events(var request) -> watch(ctx, request);
+        var response = awaitResponse(ctx);
+        BodyReader.release(ctx);
+        if (response instanceof Response.Ready(var reply)) {
+            send(ctx, reply);
+        } else if (response instanceof Response.Events(var request)) {
+            watch(ctx, request);
         }
+    }
+
+    /** Returns a reply or a watch. The form does not outlive this method. */
+    private Response awaitResponse(Context ctx) throws IOException, InterruptedException {
+        var response = service.handle(rawRequest(ctx));
+        return response instanceof Response.Later(var reply)
+                ? new Response.Ready(
+                        ReplicaFutures.awaitOr(reply, () -> service::timedOut).get())
+                : response;
     }
 
     private static KeysService.RawRequest rawRequest(Context ctx) throws IOException {
@@ -70,24 +89,20 @@ public final class KeysRoutes {
                 query == null ? "" : query));
     }
 
-    private static void send(Context ctx, KeysReply reply) throws IOException {
+    private void send(Context ctx, KeysReply reply) throws IOException {
         reply.headers().forEach(ctx::header);
         ctx.status(reply.status()).header("Content-Type", "application/json");
-        try {
-            var rest = reply.body().write(part -> sendPart(ctx, part));
-            // Javalin's result() would copy it through a new buffer of 32 KiB.
-            ctx.res().getOutputStream().write(rest.getBytes(UTF_8));
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-    }
-
-    private static void sendPart(Context ctx, String part) {
-        try {
-            ctx.res().getOutputStream().write(part.getBytes(UTF_8));
-            ctx.res().flushBuffer();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        // Javalin's result() would copy the body through a new buffer of 32 KiB.
+        var output = (HttpOutput) ctx.res().getOutputStream();
+        switch (reply.body()) {
+            case KeysReply.Body.Text(var json) -> output.write(json.getBytes(UTF_8));
+            case KeysReply.Body.OfEvent(var event, var now) -> {
+                try (var writer = new V2EventWriter(responses, output, event)) {
+                    writer.writeBody(now);
+                } catch (V2EventWriter.CrowdedException _) {
+                    send(ctx, KeysReply.crowded(replica, event.action()));
+                }
+            }
         }
     }
 

@@ -2,13 +2,13 @@ package turtlelab.node.http.v2.watch;
 
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.http.v2.wire.V2EventJson;
+import turtlelab.node.http.v2.wire.V2EventWriter;
+import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.state.v2.V2Result.Event;
 
@@ -20,36 +20,39 @@ final class LongPoll implements V2Watcher.Client {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
 
     private final ClientConnection connection;
-    private final OutputStream body;
+    private final HttpOutput body;
     private final TimeSource time;
+    private final V2ResponseBudget responses;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    private LongPoll(ClientConnection connection, OutputStream body, TimeSource time) {
+    private LongPoll(ClientConnection connection, HttpOutput body, TimeSource time, V2ResponseBudget responses) {
         this.connection = connection;
         this.body = body;
         this.time = time;
+        this.responses = responses;
     }
 
     /** Sends the headers, which {@code ctx} holds already. */
-    static LongPoll begin(Context ctx, TimeSource time) throws IOException {
-        var body = ctx.res().getOutputStream(); // Javalin's own stream swallows a flush.
+    static LongPoll begin(Context ctx, TimeSource time, V2ResponseBudget responses) throws IOException {
+        var body = (HttpOutput) ctx.res().getOutputStream(); // Javalin's own stream swallows a flush.
         ctx.res().flushBuffer();
         var connection = ClientConnection.of(ctx.req());
         connection.disableIdleTimeout();
-        return new LongPoll(connection, body, time);
+        return new LongPoll(connection, body, time, responses);
     }
 
     /** The idle timeout applies only during a write, to disconnect a client that does not read. */
     @Override
-    public boolean send(Event event) {
+    public V2Watcher.Delivery send(Event event) {
         connection.restoreIdleTimeout();
-        try {
-            body.write(V2EventJson.of(event, time.now()).getBytes(StandardCharsets.UTF_8));
-            body.flush();
-            return true;
+        try (var writer = new V2EventWriter(responses, body, event)) {
+            writer.writeLine(time.now());
+            return V2Watcher.Delivery.SENT;
+        } catch (V2EventWriter.CrowdedException _) {
+            return V2Watcher.Delivery.NO_MEMORY;
         } catch (IOException e) {
             LOG.debug("watch client disconnected", e);
-            return false;
+            return V2Watcher.Delivery.DISCONNECTED;
         } finally {
             connection.disableIdleTimeout();
         }

@@ -65,7 +65,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
      */
     V2Watcher open(V2Watcher.Options options, V2Watcher.Client client) {
         var watcherKey = new WatcherKey(options.interest().path(), numbers.incrementAndGet());
-        var watcher = new V2Watcher(options, new RegisteredClient(client, watcherKey), views);
+        var watcher = new V2Watcher(options, new RegisteredClient(client, watcherKey), views, threads);
         requests.increment();
         count.incrementAndGet();
         registry.put(watcherKey, watcher);
@@ -91,7 +91,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
     @Override
     public void replaced() {
         long first = seen + 1;
-        registry.values().forEach(watcher -> watcher.offer(first, threads));
+        registry.values().forEach(watcher -> watcher.offer(first));
         seen = Math.max(seen, views.get().index());
     }
 
@@ -118,7 +118,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
     private void offer(WatcherKey from, WatcherKey to, Event event) {
         for (var watcher : registry.subMap(from, to).values()) {
             if (watcher.interest().test(event)) {
-                watcher.offer(seen, threads);
+                watcher.offer(seen);
             }
         }
     }
@@ -141,7 +141,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
         }
 
         @Override
-        public boolean send(Event event) {
+        public V2Watcher.Delivery send(Event event) {
             return client.send(event);
         }
 

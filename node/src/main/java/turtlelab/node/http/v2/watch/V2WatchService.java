@@ -7,6 +7,7 @@ import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.HeapTotal;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.DisconnectDetector;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2View;
@@ -18,12 +19,14 @@ public final class V2WatchService implements AutoCloseable {
 
     private final Replica replica;
     private final TimeSource time;
+    private final V2ResponseBudget responses;
     private final V2WatchHub hub;
     private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.V2_WATCHES);
     private final DisconnectDetector disconnects = DisconnectDetector.start();
 
     /** Subscribes to the replica's v2 events. */
-    public V2WatchService(Replica replica, TimeSource time) {
+    public V2WatchService(Replica replica, TimeSource time, V2ResponseBudget responses) {
+        this.responses = responses;
         this.replica = replica;
         this.time = time;
         this.hub = new V2WatchHub(() -> replica.state().v2());
@@ -49,7 +52,7 @@ public final class V2WatchService implements AutoCloseable {
         ctx.header("Content-Type", "application/json");
         V2Replies.indexHeaders(ctx::header, replica, view.index());
         ctx.status(200);
-        var poll = LongPoll.begin(ctx, time);
+        var poll = LongPoll.begin(ctx, time, responses);
         ctx.future(() -> {
             memory.add(WATCH_BYTES);
             var watcher = hub.open(options, poll);

@@ -1,6 +1,9 @@
 package turtlelab.node.http.v2.watch;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2View;
@@ -13,20 +16,28 @@ import turtlelab.node.state.v2.V2WatchResult;
  * history loses its stream, as in etcd.
  */
 public final class V2Watcher {
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
     private final V2WatchFilter interest;
     private final boolean stream;
     private final Client client;
     private final Supplier<V2View> views;
+    private final Executor threads;
 
     private long examined;
     private long wanted;
     private boolean sending = true;
     private boolean ended;
 
+    enum Delivery {
+        SENT,
+        NO_MEMORY,
+        DISCONNECTED
+    }
+
     /** A receiver of events. Both methods may block on a slow client. */
     interface Client {
-        /** Returns false if the client can receive no more events. */
-        boolean send(Event event);
+        Delivery send(Event event);
 
         void end();
     }
@@ -39,7 +50,8 @@ public final class V2Watcher {
      */
     public record Options(V2WatchFilter interest, long from, boolean stream) {}
 
-    V2Watcher(Options options, Client client, Supplier<V2View> views) {
+    V2Watcher(Options options, Client client, Supplier<V2View> views, Executor threads) {
+        this.threads = threads;
         this.interest = options.interest;
         this.stream = options.stream;
         this.examined = options.from - 1;
@@ -55,7 +67,7 @@ public final class V2Watcher {
      * Signals a matching event, and starts sending unless already doing so. All earlier matching
      * events must have been offered.
      */
-    void offer(long index, Executor threads) {
+    void offer(long index) {
         synchronized (this) {
             if (ended || index <= examined) {
                 return;
@@ -75,8 +87,13 @@ public final class V2Watcher {
         while (isActive()) {
             switch (views.get().next(interest, examined + 1)) {
                 case V2WatchResult.Found(var event) -> {
+                    var delivery = client.send(event);
+                    if (delivery == Delivery.NO_MEMORY) {
+                        retryLater(event.node().modifiedIndex());
+                        return;
+                    }
                     examined = event.node().modifiedIndex();
-                    if (!client.send(event) || !stream) {
+                    if (delivery == Delivery.DISCONNECTED || !stream) {
                         end();
                     }
                 }
@@ -88,6 +105,13 @@ public final class V2Watcher {
                 case V2WatchResult.Cleared _ -> end();
             }
         }
+    }
+
+    /** Reads an event from the history again after a delay, so that the wait holds neither it nor a thread. */
+    private void retryLater(long index) {
+        examined = index - 1;
+        CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, threads)
+                .execute(this::send);
     }
 
     /** Ends the watch. Any thread may call it. */

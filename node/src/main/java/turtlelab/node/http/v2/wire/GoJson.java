@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GoJson {
     private static final String HEX = "0123456789abcdef";
-    private static final int PART_CHARS = 32 << 10;
+    private static final int PART_CHARS = 16 << 10;
 
     private final StringBuilder text = new StringBuilder();
     private boolean first = true;
@@ -141,7 +141,7 @@ public final class GoJson {
     private void quote(String value) {
         text.append('"');
         for (int from = 0; from < value.length(); ) {
-            int end = Math.min(value.length(), from + PART_CHARS);
+            int end = Math.min(value.length(), from + (overflow == null ? PART_CHARS : roomInPart()));
             from = appendPlain(value, from, end);
             if (from < end) {
                 appendEscaped(value.charAt(from++));
@@ -152,6 +152,10 @@ public final class GoJson {
             }
         }
         text.append('"');
+    }
+
+    private int roomInPart() {
+        return Math.max(1, PART_CHARS + 1 - text.length());
     }
 
     /** Appends the characters that need no escape, and returns the index after them. */

@@ -17,12 +17,7 @@ public final class V2EventJson {
         this.nowMillis = now.toEpochMilli();
     }
 
-    /** Serializes an event. The remaining TTL is relative to {@code now}. */
-    public static String of(Event event, Instant now) {
-        return write(event, now, null);
-    }
-
-    /** As {@link #of(Event, Instant)}, but passes long text on in parts, and returns the rest. */
+    /** Serializes an event, passes long text on in parts, and returns the rest. TTLs are relative to {@code now}. */
     public static String write(Event event, Instant now, @Nullable Consumer<String> overflow) {
         var writer = new V2EventJson(new GoJson(overflow), now);
         writer.json.begin().field("action", event.action().wireName());

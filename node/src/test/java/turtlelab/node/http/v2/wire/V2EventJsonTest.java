@@ -21,7 +21,7 @@ class V2EventJsonTest {
     void fieldsComeInEtcdsOrder() {
         var file = new Node("/a/b", "1", false, NOW.toEpochMilli() + 5_000, null, 7, 6);
         var directory = new Node("/a", null, true, 0, List.of(file), 5, 5);
-        assertThat(V2EventJson.of(event(directory, null), NOW))
+        assertThat(V2EventJson.write(event(directory, null), NOW, null))
                 .isEqualTo("{\"action\":\"get\",\"node\":{\"key\":\"/a\",\"dir\":true,\"nodes\":["
                         + "{\"key\":\"/a/b\",\"value\":\"1\","
                         + "\"expiration\":\"2026-11-20T17:00:05Z\",\"ttl\":5,"
@@ -31,16 +31,16 @@ class V2EventJsonTest {
 
     @Test
     void theRootAndEmptyThingsLeaveOutWhatTheyDoNotHave() {
-        assertThat(V2EventJson.of(event(new Node("", null, true, 0, List.of(), 0, 0), null), NOW))
+        assertThat(V2EventJson.write(event(new Node("", null, true, 0, List.of(), 0, 0), null), NOW, null))
                 .isEqualTo("{\"action\":\"get\",\"node\":{\"dir\":true}}\n");
-        assertThat(V2EventJson.of(event(new Node("/a", "", false, 0, null, 1, 1), null), NOW))
+        assertThat(V2EventJson.write(event(new Node("/a", "", false, 0, null, 1, 1), null), NOW, null))
                 .contains("\"value\":\"\"");
     }
 
     @Test
     void prevNodeComesAfterNode() {
         var node = new Node("/a", "", false, 0, null, 1, 1);
-        assertThat(V2EventJson.of(event(node, node), NOW)).contains("},\"prevNode\":{\"key\":\"/a\"");
+        assertThat(V2EventJson.write(event(node, node), NOW, null)).contains("},\"prevNode\":{\"key\":\"/a\"");
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class V2EventJsonTest {
 
     private static String expiringIn(long millis) {
         var expires = NOW.toEpochMilli() + millis;
-        return V2EventJson.of(event(new Node("/a", "", false, expires, null, 1, 1), null), NOW);
+        return V2EventJson.write(event(new Node("/a", "", false, expires, null, 1, 1), null), NOW, null);
     }
 
     private static Event event(Node node, @Nullable Node previous) {
