@@ -85,6 +85,9 @@ public final class HeapShares {
     /** The pieces of responses that are being sent from the store. */
     public static final long RESPONSE_PIECES = part(1);
 
+    /** The positions of the previous values in watch responses that are being sent from the store. */
+    public static final long PREVIOUS_POSITIONS = part(2);
+
     /** Each has a connection of its own.  */
     public static final long V2_WATCHES = part(8);
 

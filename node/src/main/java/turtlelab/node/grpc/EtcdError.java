@@ -104,7 +104,6 @@ public enum EtcdError {
     NOBODY_ELECTED(UNKNOWN.toStatus().withDescription("election: no leader")),
     NO_LEADER_FIELD(UNKNOWN.toStatus().withDescription("\"leader\" field must be provided")),
 
-    RESPONSE_COMPACTED(UNAVAILABLE, "a response was compacted while it was sent; retry the request"),
     AUTH_BEGUN(UNAVAILABLE, "authentication was enabled; retry the request"),
     CHANGE_IN_PROGRESS(UNAVAILABLE, "another membership change is in progress"),
     TRANSFER_TIMED_OUT(UNAVAILABLE, "request timed out, leader transfer took too long"),

@@ -1,6 +1,7 @@
 package turtlelab.node.replica;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,6 +23,7 @@ import turtlelab.node.state.mvcc.KvResponse;
 import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.PinnedVersions;
 import turtlelab.node.state.mvcc.RangeScan;
 import turtlelab.node.state.mvcc.index.KeyMemory;
 import turtlelab.node.state.v2.V2View;
@@ -198,6 +200,16 @@ final class CurrentState implements StateView {
         @Override
         public RangeScan scan(Operation.Range range, ResponseBudget budget) {
             return read(now -> now.kv().scan(range, budget));
+        }
+
+        @Override
+        public PinnedVersions pin() {
+            return read(now -> now.kv().pin());
+        }
+
+        @Override
+        public OptionalLong positionAt(Bytes key, long revision) {
+            return read(now -> now.kv().positionAt(key, revision));
         }
 
         @Override

@@ -53,6 +53,7 @@ public final class Storage implements AutoCloseable {
     private final SyncPins syncPins;
     private final DirtyPages dirtyPages;
     private volatile long liveBytes;
+    private volatile boolean isRetired;
     private volatile Optional<StateFileOrigin> provenance;
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -283,6 +284,7 @@ public final class Storage implements AutoCloseable {
      * are lost.
      */
     public void retire() {
+        isRetired = true;
         release();
     }
 
@@ -306,7 +308,11 @@ public final class Storage implements AutoCloseable {
         release();
     }
 
-    private boolean retain() {
+    boolean isRetired() {
+        return isRetired;
+    }
+
+    boolean retain() {
         while (true) {
             var count = users.get();
             if (count <= 0) {
@@ -318,7 +324,7 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private void release() {
+    void release() {
         if (users.decrementAndGet() == 0) {
             close();
         }

@@ -1,7 +1,5 @@
 package turtlelab.node.storage;
 
-import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +39,6 @@ public final class StorageTable {
             map.put(key.raw(), value.raw());
         }
         afterChange.run();
-    }
-
-    /** A lookup of existing keys in the current content, valid while the caller holds its pin. */
-    public UnaryOperator<Bytes> frozen() {
-        var root = map.getRootPage();
-        return key -> Bytes.wrap(Objects.requireNonNull(map.get(root, key.raw())));
     }
 
     /** Removes a key, if it is there. */

@@ -44,7 +44,7 @@ public final class EventBatch {
         return events;
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 

@@ -2,9 +2,10 @@ package turtlelab.node.watch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import turtlelab.node.state.mvcc.KeyRange;
-import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.state.mvcc.KvView.Event;
+import turtlelab.node.state.mvcc.PinnedVersions;
 
 /**
  * A reference to a watch's events in the history, from which they can be read again in pieces. Any thread.
@@ -15,18 +16,20 @@ import turtlelab.node.state.mvcc.KvView.Event;
 public record EventSpan(KeyRange range, WatchStreamRequest.Options options, long first, long last) {
     private static final long PIECE_BYTES = 256 * 1024;
 
-    /** Reads the next events from a position on; there are none if a compaction has removed them. */
-    public List<Event> read(KvView kv, long from) {
+    /**
+     * Reads the next events from a position on.
+     *
+     * @param addPrevious is called for each of them in order, if the watch wants previous values
+     */
+    public List<Event> read(PinnedVersions versions, long from, UnaryOperator<Event> addPrevious) {
         var events = new ArrayList<Event>();
         long bytes = 0;
         for (long position = from; position <= last && events.isEmpty(); ) {
-            var page = kv.history(position, last, range::contains);
-            if (page.isCompacted()) {
-                return List.of();
-            }
+            var page = versions.history(position, last, range::contains);
+
             for (var event : page.events()) {
                 if (bytes < PIECE_BYTES && options.accepts(event)) {
-                    events.add(options.previous() ? kv.withPrevious(event) : event);
+                    events.add(options.previous() ? addPrevious.apply(event) : event);
                     bytes += events.getLast().estimatedSize();
                 }
             }

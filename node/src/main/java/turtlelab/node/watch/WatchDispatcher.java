@@ -3,6 +3,7 @@ package turtlelab.node.watch;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import turtlelab.node.base.HeapAccount;
@@ -51,6 +52,11 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
             return;
         }
         streams.add(stream);
+        stream.cancelLostWatch(id -> {
+            var watch = Objects.requireNonNull(stream.watches.get(id));
+            unindex(watch);
+            compacted(watch);
+        });
         stream.flush();
         for (var request = stream.nextRequest(); request != null; request = stream.nextRequest()) {
             switch (request) {

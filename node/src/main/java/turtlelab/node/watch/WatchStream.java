@@ -4,11 +4,13 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,9 @@ public final class WatchStream {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Queue<WatchStreamRequest> mailbox = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
+
+    /** The watch whose last response could not be sent. Nothing is sent until it has been canceled. */
+    private volatile OptionalLong lostWatch = OptionalLong.empty();
 
     // Watch thread only.
     final Map<Long, KvWatch> watches = new HashMap<>();
@@ -71,6 +76,46 @@ public final class WatchStream {
     /** Signals that the client can take more responses. */
     public void ready() {
         schedule();
+    }
+
+    /** Reports that a watch's last response was compacted before it was sent. The client must not be ready yet. */
+    public void reportCompacted(long watchId) {
+        lostWatch = OptionalLong.of(watchId);
+    }
+
+    /**
+     * Replaces the queued responses of a watch that has lost events with its cancellation. That comes first, so that no
+     * progress notification hides the gap.
+     *
+     * @param cancel ends the watch with an ID, and queues its last response
+     */
+    void cancelLostWatch(LongConsumer cancel) {
+        if (lostWatch.isPresent()) {
+            long id = lostWatch.getAsLong();
+            if (!skipToCancellation(id)) {
+                cancel.accept(id);
+                skipToCancellation(id);
+            }
+            lostWatch = OptionalLong.empty();
+        }
+    }
+
+    /** Returns false if no cancellation is queued. Responses behind one belong to a new watch with the same ID. */
+    private boolean skipToCancellation(long id) {
+        for (var queued = waiting.iterator(); queued.hasNext(); ) {
+            var response = queued.next();
+            if ((response instanceof WatchStreamResponse.Canceled canceled && canceled.id() == id)
+                    || (response instanceof WatchStreamResponse.Compacted ended && ended.id() == id)) {
+                queued.remove();
+                waiting.addFirst(response);
+                return true;
+            }
+            if (response instanceof WatchStreamResponse.Events later && later.id() == id) {
+                queued.remove();
+                countWaiting(response, -1);
+            }
+        }
+        return false;
     }
 
     /** Signals that the client has disconnected, which cancels its watches. */
@@ -117,7 +162,11 @@ public final class WatchStream {
 
     /** Whether the queue is empty and the client is ready. */
     boolean isWritable() {
-        return waiting.isEmpty() && client.isReady();
+        return waiting.isEmpty() && isClientReady();
+    }
+
+    private boolean isClientReady() {
+        return client.isReady() && lostWatch.isEmpty();
     }
 
     /** Sends or queues a response, preserving order. */
@@ -135,7 +184,7 @@ public final class WatchStream {
      * handled.
      */
     void flush() {
-        while (!waiting.isEmpty() && client.isReady()) {
+        while (!waiting.isEmpty() && isClientReady()) {
             var response = waiting.remove();
             countWaiting(response, -1);
             send(response);

@@ -1,6 +1,7 @@
 package turtlelab.node.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import turtlelab.api.CompactionRequest;
 import turtlelab.api.DeleteRangeRequest;
 import turtlelab.api.ElectionGrpc;
 import turtlelab.api.Event;
@@ -121,6 +123,30 @@ final class LargeWatchIT {
                     .isTrue();
             assertThat(watcher.next().getEvents(0).getKv().getKey()).isEqualTo(key("shared", 1));
         }
+    }
+
+    @Test
+    void aResponseInFlightSurvivesACompactionAndADefragmentation() throws Exception {
+        long sentBefore = sentBytes();
+        var watcher = clients.watch(Transport.GRPC, prefix("files").setStartRevision(deleteFilesOnce()));
+        eventually("the response has begun", this::sentBytes, it -> it > sentBefore + 10_000);
+        deletion = 0;
+
+        var _ = kv().compact(CompactionRequest.newBuilder()
+                .setRevision(putFiles("newer", 1))
+                .setPhysical(true)
+                .build());
+        assertThat(node.v3("/maintenance/defragment", "{}")).doesNotContain("error");
+
+        assertDeletedFiles(watcher.next().getEventsList());
+        long next = putFiles("files", 1);
+        assertThat(watcher.next().getEvents(0).getKv().getModRevision()).isEqualTo(next);
+    }
+
+    private long sentBytes() throws Exception {
+        var metric = node.fetch("/metrics?name%5B%5D=etcd_network_client_grpc_sent_bytes_total")
+                .strip();
+        return (long) Double.parseDouble(metric.substring(metric.lastIndexOf(' ')));
     }
 
     @Test

@@ -47,6 +47,29 @@ class WatchBudgetTest {
         assertThat(client.events(600)).containsExactly("PUT k1599=@601");
     }
 
+    @Test
+    void aResponseThatIsCompactedBeforeItIsSentCancelsOnlyItsWatch() {
+        var fixture = new WatchFixture();
+        var client = fixture.client();
+        client.sends(WatchFixture.watch("lost", 0));
+        client.sends(WatchFixture.watch("other", 0));
+        client.accepts(1);
+        for (var key : List.of("lost", "other", "lost")) {
+            fixture.put(key, "");
+            fixture.run();
+        }
+        fixture.compact(4);
+        client.received.clear();
+
+        client.stream.reportCompacted(0);
+        client.accepts(10);
+        fixture.put("lost", "");
+        fixture.run();
+
+        assertThat(client.received).hasSize(2).startsWith(new WatchStreamResponse.Compacted(0, 4));
+        assertThat(client.events(1)).containsExactly("PUT other=@3");
+    }
+
     private static List<List<Event>> run(long seed, WatchLimits limits) {
         var random = new Random(seed);
         var fixture = new WatchFixture(limits);
@@ -82,10 +105,12 @@ class WatchBudgetTest {
         var all = new ArrayList<Event>();
         for (var response : client.received) {
             if (response instanceof WatchStreamResponse.Events(var _, var batch, var _)) {
-                var events = new ArrayList<>(batch.span().read(kv, batch.span().first()));
-                while (events.getLast().position() < batch.span().last()) {
-                    events.addAll(batch.span()
-                            .read(kv, PackedRevision.after(events.getLast().position())));
+                var events = new ArrayList<Event>();
+                try (var pin = kv.pin()) {
+                    for (long from = batch.span().first(); from <= batch.span().last(); ) {
+                        events.addAll(batch.span().read(pin, from, kv::withPrevious));
+                        from = PackedRevision.after(events.getLast().position());
+                    }
                 }
                 assertThat(events).hasSize(batch.count());
                 assertThat(batch.events()).isIn(events, List.of());

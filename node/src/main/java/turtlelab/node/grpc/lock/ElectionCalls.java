@@ -72,7 +72,8 @@ public final class ElectionCalls {
             return;
         }
         var name = bytes(request.getName());
-        queues.observe(name, new LeaderReporter(queues, name, headers, client, loader), client.waiter());
+        var kv = guard.replica().state().kv();
+        queues.observe(name, new LeaderReporter(kv, queues, name, headers, client, loader), client.waiter());
     }
 
     private void campaign(CampaignRequest request, Client<CampaignResponse> client) throws InterruptedException {

@@ -14,6 +14,7 @@ import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.admission.Http2Call;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
+import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.listener.admission.RequestBudget;
 import turtlelab.node.replica.Replica;
 
@@ -24,9 +25,11 @@ import turtlelab.node.replica.Replica;
 final class UnaryHandler<Q extends Message, A extends Message> implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final Rpc<Q, A> rpc;
     private final Replica replica;
+    private final SendBudget budget;
     private final GrpcTraffic traffic;
 
-    UnaryHandler(Rpc<Q, A> rpc, Replica replica, GrpcTraffic traffic) {
+    UnaryHandler(Rpc<Q, A> rpc, Replica replica, SendBudget budget, GrpcTraffic traffic) {
+        this.budget = budget;
         this.traffic = traffic;
         this.rpc = rpc;
         this.replica = replica;
@@ -105,7 +108,7 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
                     stream.releaseRequest(); // The call stays open for as long as its client does not read.
                 }
                 if (parts.isPresent()) {
-                    new LargeRangeSender(stream, traffic).start(message, parts.get(), held);
+                    new LargeRangeSender(stream, budget, traffic).start(message, parts.get(), held);
                     return;
                 }
                 reservation.hold(held);

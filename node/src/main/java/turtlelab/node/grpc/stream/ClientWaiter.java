@@ -24,14 +24,14 @@ public final class ClientWaiter {
         woken.release();
     }
 
-    void checkOpen() throws ClosedChannelException {
+    public void checkOpen() throws ClosedChannelException {
         if (closed) {
             throw new ClosedChannelException();
         }
     }
 
     /** Waits for a condition of the send buffer. Returns false if the client reads nothing within the timeout. */
-    boolean await(BooleanSupplier condition, Duration timeout) throws ClosedChannelException {
+    public boolean await(BooleanSupplier condition, Duration timeout) throws ClosedChannelException {
         while (!closed && !condition.getAsBoolean()) {
             if (!Uninterruptibles.tryAcquireUninterruptibly(woken, timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return false;

@@ -12,7 +12,8 @@ import java.util.List;
 
 /** gRPC's encoding of a response: a flag for compression, the length, and the protobuf message. */
 public record ProtobufFormat() implements ResponseFormat {
-    static int sizeOf(FieldDescriptor field, List<? extends Message> elements) {
+    /** The encoded size of these elements of a field. */
+    public static int sizeOf(FieldDescriptor field, List<? extends Message> elements) {
         int size = 0;
         for (var element : elements) {
             size += CodedOutputStream.computeMessageSize(field.getNumber(), element);

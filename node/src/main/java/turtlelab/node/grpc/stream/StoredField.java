@@ -4,24 +4,13 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.List;
 
-/**
- * The large, last field of a response, whose elements stay in the store and are read in pieces. Equal instances have
- * the same content.
- */
+/** The large, last field of a response, whose elements are pinned in the store and read in numbered pieces. */
 public interface StoredField {
-    /** The position after the last piece. */
-    long END = -1;
-
-    /**
-     * Consecutive elements of the field.
-     *
-     * @param elements none if a compaction has removed them
-     * @param next the position of the next piece, or {@link #END}
-     */
-    record Piece(List<? extends Message> elements, long next) {}
-
     FieldDescriptor descriptor();
 
-    /** Reads the piece at a position; may block. */
-    Piece read(long position);
+    /** Reads a piece, which is the same each time. A sender asks for its last piece or the next one. May block. */
+    List<? extends Message> read(int piece);
+
+    /** Whether the field holds disk space or memory that others need, so that its client has to keep reading. */
+    boolean holdsResources();
 }

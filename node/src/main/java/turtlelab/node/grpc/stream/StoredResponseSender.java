@@ -4,15 +4,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.stream.PieceLoader.Extent;
 
 /**
- * A sender of one response whose last field stays in the store. It sends at the client's pace, and drops its piece when
+ * A sender of responses whose last field stays in the store. It sends at the client's pace, and drops its piece when
  * the client pauses, to read it again later. So a stalled client holds only its send buffer, however large the
- * response is, and it pins nothing on disk. If a compaction changes the field meanwhile, the call fails.
+ * response is. The call fails if its client stalls while the field holds what others need.
  */
 public final class StoredResponseSender {
     /** A piece is dropped when its client has read nothing for this long. */
@@ -24,7 +23,9 @@ public final class StoredResponseSender {
     /** gRPC's limit on a message, less room for the envelope. */
     private static final int MAX_FIELD_BYTES = Integer.MAX_VALUE - 1024;
 
-    private final ResponseSink<?> sink;
+    private final PartSink sink;
+    private final Duration stallTimeout;
+    private final TimeSlice slice = new TimeSlice();
     private final ClientWaiter client;
     private final PieceLoader loader;
     private final StoredField field;
@@ -32,14 +33,18 @@ public final class StoredResponseSender {
     /** The bytes of the field, in protobuf's encoding, from the current piece on. */
     private long bytesLeft;
 
-    private long position;
+    private int pieceNumber;
 
-    /** How much of the current piece has been sent, and its extent at that time. */
+    /** How much of the current piece has been sent. */
     private int offset;
 
-    private @Nullable Extent begun;
+    public StoredResponseSender(PartSink sink, ClientWaiter client, PieceLoader loader, StoredField field) {
+        this(sink, client, loader, field, PacedStream.TIMEOUT);
+    }
 
-    public StoredResponseSender(ResponseSink<?> sink, ClientWaiter client, PieceLoader loader, StoredField field) {
+    StoredResponseSender(
+            PartSink sink, ClientWaiter client, PieceLoader loader, StoredField field, Duration stallTimeout) {
+        this.stallTimeout = stallTimeout;
         this.sink = sink;
         this.client = client;
         this.loader = loader;
@@ -47,21 +52,30 @@ public final class StoredResponseSender {
     }
 
     /**
-     * Sends the measured part of the field as one response, and blocks until it has left.
+     * Sends the next pieces of the field as one response, and blocks until it has left.
      *
      * @param envelope the response without the field
+     * @param fieldBytes the size of those pieces in protobuf's encoding
      * @throws ClosedChannelException if the call has ended, or was failed here
      */
-    public void send(Message envelope, Extent whole) throws ClosedChannelException {
-        if (whole.bytes() == 0 || whole.bytes() > MAX_FIELD_BYTES) {
-            throw fail(whole.bytes() == 0 ? EtcdError.RESPONSE_COMPACTED : EtcdError.ANSWER_TOO_LARGE);
+    public void send(Message envelope, long fieldBytes) throws ClosedChannelException {
+        if (fieldBytes > MAX_FIELD_BYTES) {
+            throw fail(EtcdError.ANSWER_TOO_LARGE);
         }
-        bytesLeft = whole.bytes();
-        position = whole.first();
-        client.await(this::isDrained);
-        while (bytesLeft > 0) {
-            sendFromPiece(envelope, whole);
-            client.await(this::isDrained);
+        bytesLeft = fieldBytes;
+        awaitDrained();
+        do {
+            sendFromPiece(envelope, (int) fieldBytes);
+            slice.pauseIfExpired();
+            awaitDrained();
+        } while (bytesLeft > 0);
+    }
+
+    private void awaitDrained() throws ClosedChannelException {
+        while (!client.await(this::isDrained, stallTimeout)) {
+            if (field.holdsResources()) {
+                throw fail(EtcdError.TIMED_OUT);
+            }
         }
     }
 
@@ -69,23 +83,14 @@ public final class StoredResponseSender {
         return sink.buffer().isEmpty() && sink.isReady();
     }
 
-    private void sendFromPiece(Message envelope, Extent whole) throws ClosedChannelException {
-        var piece = loader.load(() -> readPiece(envelope, whole), client);
+    private void sendFromPiece(Message envelope, int fieldBytes) throws ClosedChannelException {
+        var piece = loader.load(() -> readPiece(envelope, fieldBytes), client);
         try {
-            var extent = piece.extent();
-            boolean isLast = extent.next() == whole.next();
-            boolean isAsMeasured = isLast
-                    ? extent.bytes() == bytesLeft
-                    : extent.bytes() < bytesLeft && extent.next() != StoredField.END;
-            if (extent.bytes() == 0 || !isAsMeasured || (offset > 0 && !extent.equals(begun))) {
-                throw fail(EtcdError.RESPONSE_COMPACTED);
-            }
-            begun = extent;
-            sendParts(piece.bytes(), isLast);
+            sendParts(piece.bytes(), piece.fieldBytes() == bytesLeft);
             if (offset == piece.bytes().size()) {
                 offset = 0;
-                bytesLeft -= extent.bytes();
-                position = extent.next();
+                bytesLeft -= piece.fieldBytes();
+                pieceNumber++;
             }
         } finally {
             loader.release(piece);
@@ -103,19 +108,20 @@ public final class StoredResponseSender {
                 && client.await(this::isDrained, IDLE_TIMEOUT));
     }
 
-    private PieceLoader.EncodedPiece readPiece(Message envelope, Extent whole) {
+    private PieceLoader.EncodedPiece readPiece(Message envelope, int fieldBytes) {
         var format = sink.buffer().format();
-        var piece = field.read(position);
-        boolean isFirst = position == whole.first();
-        var bytes = format.encodeElements(field.descriptor(), piece.elements(), isFirst);
+        var elements = field.read(pieceNumber);
+        int size = ProtobufFormat.sizeOf(field.descriptor(), elements);
+        boolean isFirst = bytesLeft == fieldBytes;
+        var bytes = format.encodeElements(field.descriptor(), elements, isFirst);
         if (isFirst) {
-            bytes = format.encodeBeginning(envelope, field.descriptor(), (int) whole.bytes())
+            bytes = format.encodeBeginning(envelope, field.descriptor(), fieldBytes)
                     .concat(bytes);
         }
-        if (piece.next() == whole.next()) {
+        if (size == bytesLeft) {
             bytes = bytes.concat(format.encodeEnd(field.descriptor()));
         }
-        return new PieceLoader.EncodedPiece(bytes, PieceLoader.extentOf(field, position, piece));
+        return new PieceLoader.EncodedPiece(bytes, size);
     }
 
     private ClosedChannelException fail(EtcdError error) {

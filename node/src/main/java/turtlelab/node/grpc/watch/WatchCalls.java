@@ -17,7 +17,6 @@ import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.mvcc.KeyRange;
-import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.watch.WatchHub;
 import turtlelab.node.watch.WatchStreamRequest;
 
@@ -31,8 +30,7 @@ public final class WatchCalls {
     private final AuthGuard guard;
     private final WatchHub watchHub;
     private final WatchWriter writer;
-    private final KvView kv;
-    private final PieceLoader loader;
+    private final StoredEventsSender stored;
 
     /**
      * Creates the service.
@@ -40,8 +38,7 @@ public final class WatchCalls {
      * @param fragmentBytes the size above which a response is fragmented, if the client allows it
      */
     public WatchCalls(AuthGuard guard, WatchHub watchHub, PieceLoader loader, int fragmentBytes) {
-        this.kv = guard.replica().state().kv();
-        this.loader = loader;
+        this.stored = new StoredEventsSender(guard.replica().state().kv(), loader);
         this.guard = guard;
         this.watchHub = watchHub;
         this.writer = new WatchWriter(new ResponseHeaders(guard.replica()), fragmentBytes);
@@ -57,7 +54,7 @@ public final class WatchCalls {
     /** A client begins a stream. */
     public StreamListener<WatchRequest> open(ResponseSink<WatchReply> sink, Metadata headers) {
         sink.requestMore(REQUEST_WINDOW - 1);
-        return new Listener(new WatchSender(sink, writer, kv, loader, watchHub), it -> authorize(it, headers));
+        return new Listener(new WatchSender(sink, writer, stored, watchHub), it -> authorize(it, headers));
     }
 
     /** Checks permission only on creation, as etcd does: a watch outlives a revoked permission. */

@@ -1,18 +1,12 @@
 package turtlelab.node.grpc.watch;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.nio.channels.ClosedChannelException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.api.WatchResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ClientWaiter;
-import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.ResponseSink;
-import turtlelab.node.grpc.stream.StoredField;
-import turtlelab.node.grpc.stream.StoredResponseSender;
-import turtlelab.node.state.mvcc.KvView;
-import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.StorageRetiredException;
 import turtlelab.node.watch.EventSpan;
 import turtlelab.node.watch.WatchClient;
@@ -29,17 +23,15 @@ final class WatchSender implements WatchClient {
 
     private final ResponseSink<WatchReply> sink;
     private final WatchWriter writer;
-    private final KvView kv;
-    private final PieceLoader loader;
+    private final StoredEventsSender stored;
     private final ClientWaiter client = new ClientWaiter();
     private final WatchStream stream;
     private volatile boolean isSendingFromStore;
 
-    WatchSender(ResponseSink<WatchReply> sink, WatchWriter writer, KvView kv, PieceLoader loader, WatchHub hub) {
+    WatchSender(ResponseSink<WatchReply> sink, WatchWriter writer, StoredEventsSender stored, WatchHub hub) {
         this.sink = sink;
         this.writer = writer;
-        this.kv = kv;
-        this.loader = loader;
+        this.stored = stored;
         this.stream = hub.open(this);
     }
 
@@ -71,23 +63,19 @@ final class WatchSender implements WatchClient {
         if (response instanceof WatchStreamResponse.Events(var id, var batch, var _)
                 && !(batch.isLoaded() && sink.buffer().hasRoomFor(batch.estimatedSize()))) {
             var envelope = writer.at(batch.revision()).setWatchId(id);
-            var events = new StoredEvents(kv, batch.span());
+            var span = batch.span(); // The thread must not hold the batch, whose events may be in memory.
+            int count = batch.count();
             isSendingFromStore = true;
-            Thread.ofVirtual().name("watch-stream").start(() -> sendFromStore(envelope, events));
+            Thread.ofVirtual().name("watch-stream").start(() -> sendFromStore(envelope, span, count));
         } else {
             writer.write(response).forEach(sink::send);
         }
     }
 
-    private void sendFromStore(WatchResponse.Builder envelope, StoredEvents events) {
+    private void sendFromStore(WatchResponse.Builder envelope, EventSpan span, int count) {
         try {
-            for (long position = events.span.first(); position != StoredField.END; ) {
-                var extent = events.span.options().fragment()
-                        ? loader.measurePiece(events, position, client)
-                        : loader.measureRest(events, position, client);
-                position = extent.next();
-                envelope.setFragment(position != StoredField.END);
-                new StoredResponseSender(sink, client, loader, events).send(envelope.build(), extent);
+            if (!stored.send(span, count, envelope, sink, client)) {
+                stream.reportCompacted(envelope.getWatchId());
             }
             isSendingFromStore = false;
             stream.ready();
@@ -102,21 +90,5 @@ final class WatchSender implements WatchClient {
     @Override
     public void requestMore(int requests) {
         sink.requestMore(requests);
-    }
-
-    private record StoredEvents(KvView kv, EventSpan span) implements StoredField {
-        @Override
-        public FieldDescriptor descriptor() {
-            return WatchResponse.getDescriptor().findFieldByNumber(WatchResponse.EVENTS_FIELD_NUMBER);
-        }
-
-        @Override
-        public Piece read(long position) {
-            var events = span.read(kv, position);
-            long last = events.isEmpty() ? span.last() : events.getLast().position();
-            return new Piece(
-                    events.stream().map(WatchWriter::event).toList(),
-                    last == span.last() ? END : PackedRevision.after(last));
-        }
     }
 }

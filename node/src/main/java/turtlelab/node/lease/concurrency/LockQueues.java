@@ -157,22 +157,8 @@ public final class LockQueues implements AutoCloseable {
 
     /** The current head of a queue. */
     public Lookup first(Bytes name) {
-        return firstAt(name, NOW);
-    }
-
-    /** The head of a queue at a revision; none if that is compacted. */
-    public Lookup firstAt(Bytes name, long revision) {
         var options = new RangeOptions(
-                revision,
-                1,
-                RangeOptions.SortOrder.ASCENDING,
-                RangeOptions.SortTarget.CREATE,
-                false,
-                false,
-                0,
-                0,
-                0,
-                0);
+                NOW, 1, RangeOptions.SortOrder.ASCENDING, RangeOptions.SortTarget.CREATE, false, false, 0, 0, 0, 0);
         return lookup(new Operation.Range(keysOf(name), options));
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvCounters;
@@ -12,7 +13,6 @@ import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.mvcc.index.KeyHistory;
 import turtlelab.node.state.mvcc.index.KeyIndex;
 import turtlelab.node.state.mvcc.index.PackedRevision;
-import turtlelab.node.storage.StoragePin;
 
 /**
  * A reader for one request's ranges and transaction compares. It limits the total size of the
@@ -113,13 +113,13 @@ final class KvReader {
     }
 
     /** Selects a range's versions without loading them. Only their revisions take memory. */
-    RangeScan scan(Operation.Range range, Window window, StoragePin pin) {
+    RangeScan scan(Operation.Range range, Window window, PinnedVersions pin) {
         var options = range.options();
         var rejection = window.rejection(options.revision());
         if (rejection.isPresent()) {
             return new RangeScan.Refused(rejection.get());
         }
-        var versions = revisionTable.frozen(!options.keysOnly());
+        LongFunction<Bytes> versions = position -> pin.loadStored(position, !options.keysOnly());
         try {
             var selection = select(range, window, Long.MAX_VALUE);
             var positions = selection.positions;

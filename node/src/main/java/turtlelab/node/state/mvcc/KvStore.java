@@ -7,6 +7,7 @@ import static turtlelab.node.state.mvcc.KvTables.REVISIONS;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import turtlelab.node.state.mvcc.index.KeyHistory;
 import turtlelab.node.state.mvcc.index.KeyIndex;
 import turtlelab.node.state.mvcc.index.KeyMemory;
 import turtlelab.node.state.mvcc.index.PackedRevision;
+import turtlelab.node.storage.RetainedRows;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.StorageTable;
 
@@ -54,6 +56,7 @@ public final class KvStore {
     private final StorageTable meta;
     private final KeyIndex index;
     private final RevisionTable revisionTable;
+    private final RetainedRows retained;
     private final KvCounters counts = new KvCounters();
     private final KvReader.Sources sources;
     private final LeaseTracker leaseTracker;
@@ -96,6 +99,7 @@ public final class KvStore {
         this.meta = storage.table(META);
         this.index = new KeyIndex(limits.keyAllocator);
         this.revisionTable = new RevisionTable(storage.table(REVISIONS));
+        this.retained = new RetainedRows(storage, storage.table(REVISIONS));
         this.sources = new KvReader.Sources(index, revisionTable, counts);
         this.compaction = new KvCompaction(index, revisionTable, storage::uncommittedBytes);
         this.hasher = new KvHasher(index, revisionTable);
@@ -197,7 +201,11 @@ public final class KvStore {
 
     /** Lets readers see everything applied so far, then does a bounded part of a compaction. */
     public void publish() {
+        boolean isNewCompaction = published.compacted() != applied.compacted();
         published = applied;
+        if (isNewCompaction) {
+            retained.freeze();
+        }
         if (compaction.isRunning()) {
             compaction.step();
             if (!compaction.isRunning()) {
@@ -260,6 +268,9 @@ public final class KvStore {
                     }
                     return answer;
                 }
+                if (answer instanceof RangeScan.Open outdated) {
+                    outdated.close();
+                }
             }
         }
     }
@@ -311,10 +322,23 @@ public final class KvStore {
 
         @Override
         public RangeScan scan(Operation.Range range, ResponseBudget budget) {
-            return RangeScan.pinned(
-                    storage.pin(),
-                    pin -> read(
-                            window -> new KvReader(sources, limits.maxResponseBytes, budget).scan(range, window, pin)));
+            return read(window -> {
+                var reader = new KvReader(sources, limits.maxResponseBytes, budget);
+                return RangeScan.pinned(pin(), pin -> reader.scan(range, window, pin));
+            });
+        }
+
+        @Override
+        public PinnedVersions pin() {
+            return new PinnedVersions(retained.open());
+        }
+
+        @Override
+        public OptionalLong positionAt(Bytes key, long revision) {
+            var history = index.get(key);
+            long position = history == null ? KeyHistory.NONE : history.at(revision);
+            boolean exists = position != KeyHistory.NONE && !PackedRevision.isDeletion(position);
+            return exists && revision >= published.compacted() ? OptionalLong.of(position) : OptionalLong.empty();
         }
 
         @Override

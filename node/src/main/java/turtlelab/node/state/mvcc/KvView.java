@@ -1,6 +1,7 @@
 package turtlelab.node.state.mvcc;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.zip.Checksum;
@@ -39,6 +40,12 @@ public interface KvView {
     /** Opens a range of any size, to be read key by key. */
     RangeScan scan(Operation.Range range, ResponseBudget budget);
 
+    /** Pins the versions that are readable now, for a response that is sent from disk. */
+    PinnedVersions pin();
+
+    /** The position of a key's version at a revision; empty if the key is absent there, or that is compacted. */
+    OptionalLong positionAt(Bytes key, long revision);
+
     /** A checksum of a part of history, up to a published revision. */
     RevisionSpan.Hash sum(RevisionSpan span, long upTo);
 
@@ -60,7 +67,7 @@ public interface KvView {
 
     /** Adds the key's previous version to an event, unless there was none or it is compacted. */
     default Event withPrevious(Event event) {
-        if (!event.isDeletion() && event.kv().createRevision() == event.kv().modRevision()) {
+        if (event.isCreation()) {
             return event; // A transaction may have deleted the key first, in an earlier generation.
         }
         var before = new Operation.Range(
@@ -90,6 +97,10 @@ public interface KvView {
 
         public boolean isDeletion() {
             return PackedRevision.isDeletion(position);
+        }
+
+        public boolean isCreation() {
+            return !isDeletion() && kv.createRevision() == kv.modRevision();
         }
 
         public Event withoutPrevious() {

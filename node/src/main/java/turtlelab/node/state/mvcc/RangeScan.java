@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.storage.StoragePin;
 
 /** A range whose keys and values stay on disk until they are read, or its rejection. */
 public sealed interface RangeScan {
@@ -16,9 +15,9 @@ public sealed interface RangeScan {
     final class Open implements RangeScan, AutoCloseable, Iterable<KeyValue> {
         private final KvResult.Ranged summary;
         private final Supplier<VersionPrefetcher> versions;
-        private final StoragePin pin;
+        private final PinnedVersions pin;
 
-        Open(KvResult.Ranged summary, Supplier<VersionPrefetcher> versions, StoragePin pin) {
+        Open(KvResult.Ranged summary, Supplier<VersionPrefetcher> versions, PinnedVersions pin) {
             this.summary = summary;
             this.versions = versions;
             this.pin = pin;
@@ -48,7 +47,7 @@ public sealed interface RangeScan {
     record Refused(Rejection rejection) implements RangeScan {}
 
     /** Opens a scan that takes over the pin; otherwise the pin is released. */
-    static RangeScan pinned(StoragePin pin, Function<StoragePin, RangeScan> opening) {
+    static RangeScan pinned(PinnedVersions pin, Function<PinnedVersions, RangeScan> opening) {
         RangeScan scan = null;
         try {
             scan = opening.apply(pin);

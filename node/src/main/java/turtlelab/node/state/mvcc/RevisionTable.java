@@ -2,7 +2,6 @@ package turtlelab.node.state.mvcc;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
@@ -75,15 +74,6 @@ final class RevisionTable {
         return stored == null ? null : decode(packed, stored.asByteBuffer(), withValue);
     }
 
-    /** A loader of the stored versions that exist now, unaffected by later compactions. */
-    LongFunction<Bytes> frozen(boolean withValues) {
-        var content = table.frozen();
-        return packed -> {
-            var stored = content.apply(tableKey(packed));
-            return withValues ? stored : put(decode(packed, stored.asByteBuffer(), false));
-        };
-    }
-
     /** Visits every version in order, without values. */
     void scan(Visitor visitor) {
         for (var cursor = cursor(); cursor.next(); ) {
@@ -108,10 +98,14 @@ final class RevisionTable {
 
     /** Reads the events between two positions, within limits on the bytes returned and the versions scanned. */
     KvView.HistoryPage history(long first, long last, Predicate<Bytes> keyFilter) {
+        return readPage(table.from(tableKey(first)), last, keyFilter);
+    }
+
+    static KvView.HistoryPage readPage(StorageTable.Entries entries, long last, Predicate<Bytes> keyFilter) {
         var events = new ArrayList<KvView.Event>();
         long bytes = 0;
         int scanned = 0;
-        for (var cursor = cursorFrom(first); cursor.next() && cursor.packed() <= last; ) {
+        for (var cursor = new Cursor(entries); cursor.next() && cursor.packed() <= last; ) {
             long packed = cursor.packed();
             if (keyFilter.test(cursor.key())) {
                 events.add(

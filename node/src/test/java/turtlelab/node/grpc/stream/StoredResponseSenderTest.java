@@ -6,24 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.api.KeyValue;
 import turtlelab.api.RangeResponse;
 import turtlelab.node.grpc.EtcdError;
 
 /** Tests the sender with a send budget that is used up, so that every part has the smallest size. */
-class StoredResponseSenderTest implements StoredField, ResponseSink<RangeResponse> {
-    private final List<KeyValue> stored = new ArrayList<>(List.of(kv(9_000), kv(1), kv(5_000)));
+class StoredResponseSenderTest implements StoredField, PartSink {
+    private final List<KeyValue> stored = List.of(kv(9_000), kv(1), kv(5_000));
     private final SendBuffer buffer = new SendBuffer(new SendBudget(0), new ProtobufFormat());
     private final ClientWaiter client = new ClientWaiter();
     private final PieceLoader loader = new PieceLoader(1);
     private final List<ByteString> parts = new ArrayList<>();
     private final List<EtcdError> errors = new ArrayList<>();
     private int completed;
+    private int timeouts;
 
     @Test
     void thePartsFormOneMessage() throws Exception {
@@ -38,14 +38,12 @@ class StoredResponseSenderTest implements StoredField, ResponseSink<RangeRespons
                         RangeResponse.newBuilder().setCount(3).addAllKvs(stored).build());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void aResponseThatACompactionHasChangedIsNeverCompleted(int changed) {
-        assertThatThrownBy(() -> sendAfter(() -> stored.set(changed, kv(0))))
-                .isInstanceOf(ClosedChannelException.class);
+    @Test
+    void aStalledClientIsCutOffOnlyOnceItsFieldHoldsResources() {
+        assertThatThrownBy(() -> sendAfter(() -> buffer.add(1))).isInstanceOf(ClosedChannelException.class);
 
-        assertThat(errors).containsExactly(EtcdError.RESPONSE_COMPACTED);
-        assertThat(completed).isZero();
+        assertThat(errors).containsExactly(EtcdError.TIMED_OUT);
+        assertThat(timeouts).isEqualTo(3);
     }
 
     @Test
@@ -55,10 +53,10 @@ class StoredResponseSenderTest implements StoredField, ResponseSink<RangeRespons
     }
 
     private void sendAfter(Runnable change) throws ClosedChannelException {
-        var extent = loader.measureRest(this, 0, client);
+
         change.run();
-        new StoredResponseSender(this, client, loader, this)
-                .send(RangeResponse.newBuilder().setCount(3).build(), extent);
+        new StoredResponseSender(this, client, loader, this, Duration.ZERO)
+                .send(RangeResponse.newBuilder().setCount(3).build(), ProtobufFormat.sizeOf(descriptor(), stored));
     }
 
     private static KeyValue kv(int bytes) {
@@ -73,8 +71,13 @@ class StoredResponseSenderTest implements StoredField, ResponseSink<RangeRespons
     }
 
     @Override
-    public Piece read(long position) {
-        return new Piece(List.of(stored.get((int) position)), position + 1 < stored.size() ? position + 1 : END);
+    public List<KeyValue> read(int piece) {
+        return List.of(stored.get(piece));
+    }
+
+    @Override
+    public boolean holdsResources() {
+        return ++timeouts == 3;
     }
 
     @Override
@@ -97,15 +100,4 @@ class StoredResponseSenderTest implements StoredField, ResponseSink<RangeRespons
     public boolean isReady() {
         return true;
     }
-
-    @Override
-    public void send(RangeResponse response) {
-        throw new AssertionError("a stored response was sent whole");
-    }
-
-    @Override
-    public void requestMore(int requests) {}
-
-    @Override
-    public void end() {}
 }
