@@ -38,7 +38,7 @@ public final class ClientConnection {
     }
 
     /** Sets a shorter idle timeout, which counts from now. */
-    void shortenIdleTimeout(Duration timeout) {
+    public void shortenIdleTimeout(Duration timeout) {
         if (endPoint instanceof HandoffConnector.PrefixEndPoint prefixed) {
             prefixed.notIdle();
         }

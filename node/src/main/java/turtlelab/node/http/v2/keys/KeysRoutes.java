@@ -18,6 +18,7 @@ import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.V2EventWriter;
 import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.BodyReader;
+import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2WatchResult;
@@ -97,7 +98,7 @@ public final class KeysRoutes {
         switch (reply.body()) {
             case KeysReply.Body.Text(var json) -> output.write(json.getBytes(UTF_8));
             case KeysReply.Body.OfEvent(var event, var now) -> {
-                try (var writer = new V2EventWriter(responses, output, event)) {
+                try (var writer = new V2EventWriter(responses, ClientConnection.of(ctx.req()), output, event)) {
                     writer.writeBody(now);
                 } catch (V2EventWriter.CrowdedException _) {
                     send(ctx, KeysReply.crowded(replica, event.action()));

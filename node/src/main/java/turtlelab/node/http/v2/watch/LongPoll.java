@@ -45,7 +45,7 @@ final class LongPoll implements V2Watcher.Client {
     @Override
     public V2Watcher.Delivery send(Event event) {
         connection.restoreIdleTimeout();
-        try (var writer = new V2EventWriter(responses, body, event)) {
+        try (var writer = new V2EventWriter(responses, connection, body, event)) {
             writer.writeLine(time.now());
             return V2Watcher.Delivery.SENT;
         } catch (V2EventWriter.CrowdedException _) {

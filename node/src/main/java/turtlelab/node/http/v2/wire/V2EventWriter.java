@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
+import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.state.v2.V2Result;
 
 /** A writer of one v2 event or listing, in parts and at its client's pace. A large one needs memory from the budget. */
@@ -16,7 +18,11 @@ public final class V2EventWriter implements AutoCloseable {
     /** A watcher that stops reading fills its socket with events of any size, so only tiny ones are not counted. */
     private static final int FREE_EVENT_CHARS = 1024;
 
+    /** How long a client may read nothing while others may be waiting for its memory. */
+    private static final Duration CROWDED_TIMEOUT = Duration.ofSeconds(10);
+
     private final V2ResponseBudget budget;
+    private final ClientConnection connection;
     private final HttpOutput output;
     private final V2Result.Event event;
     private boolean hasMemory;
@@ -26,8 +32,10 @@ public final class V2EventWriter implements AutoCloseable {
         private static final long serialVersionUID = 1;
     }
 
-    public V2EventWriter(V2ResponseBudget budget, HttpOutput output, V2Result.Event event) {
+    public V2EventWriter(
+            V2ResponseBudget budget, ClientConnection connection, HttpOutput output, V2Result.Event event) {
         this.budget = budget;
+        this.connection = connection;
         this.output = output;
         this.event = event;
     }
@@ -78,6 +86,9 @@ public final class V2EventWriter implements AutoCloseable {
             throw new CrowdedException();
         }
         hasMemory = true;
+        if (budget.isHalfFull()) {
+            connection.shortenIdleTimeout(CROWDED_TIMEOUT);
+        }
     }
 
     private List<String> texts() {
@@ -93,6 +104,7 @@ public final class V2EventWriter implements AutoCloseable {
     public void close() {
         if (hasMemory) {
             budget.release(texts());
+            connection.restoreIdleTimeout();
         }
     }
 }

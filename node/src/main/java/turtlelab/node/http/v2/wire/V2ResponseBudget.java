@@ -31,6 +31,10 @@ public final class V2ResponseBudget {
         return true;
     }
 
+    boolean isHalfFull() {
+        return memory.used() > memory.available();
+    }
+
     synchronized void release(List<String> texts) {
         memory.release(WRITER_BYTES + updateHolders(texts, -1));
     }
