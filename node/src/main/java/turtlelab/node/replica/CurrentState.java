@@ -208,6 +208,13 @@ final class CurrentState implements StateView {
         }
 
         @Override
+        public void retainHistoryFrom(long revision) {
+            if (state instanceof ReplicatedState now) {
+                now.kv().retainHistoryFrom(revision);
+            }
+        }
+
+        @Override
         public OptionalLong positionAt(Bytes key, long revision) {
             return read(now -> now.kv().positionAt(key, revision));
         }

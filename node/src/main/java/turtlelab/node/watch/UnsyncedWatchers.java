@@ -103,6 +103,9 @@ final class UnsyncedWatchers {
 
     /** Sends one batch of history to the watches, and advances them. */
     private void read(List<KvWatch> watches, long syncedTo) {
+        if (Math.max(watches.getFirst().next, 0) < kv.compactedRevision()) {
+            return; // The history may still have these events, but only for synced watches.
+        }
         var index = new WatchIndex();
         watches.forEach(index::add);
         var full = new HashSet<KvWatch>();

@@ -72,8 +72,13 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         unsynced.schedule(stream);
     }
 
-    /** Sends a bounded batch of newly published events. */
+    /** Sends a bounded batch of newly published events. As in etcd, a compaction never cancels a synced watch. */
     void sendNewEvents() {
+        sendNextBatch();
+        kv.retainHistoryFrom(watches == 0 ? Long.MAX_VALUE : syncedTo + 1);
+    }
+
+    private void sendNextBatch() {
         var newest = kv.revision();
         if (index.size() == 0) {
             syncedTo = newest;
@@ -124,6 +129,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     /** Releases the memory of all streams, since the process may outlive this member. */
     void closeStreams() {
         List.copyOf(streams).forEach(this::close);
+        kv.retainHistoryFrom(Long.MAX_VALUE);
     }
 
     boolean hasWork() {
@@ -176,7 +182,9 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
             stream.progressWatches++;
             timer.add(stream);
         }
-        if (next > syncedTo) {
+        if (next > syncedTo && next < kv.compactedRevision()) {
+            compacted(watch);
+        } else if (next > syncedTo) {
             index.add(watch);
         } else {
             unsynced.add(watch);
@@ -259,7 +267,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         }
     }
 
-    /** Skips compacted revisions, after a snapshot install or a very long pause. */
+    /** Skips compacted revisions, after a snapshot install . */
     private void skipTo(long compacted) {
         for (var stream : List.copyOf(streams)) {
             for (var watch : List.copyOf(stream.watches.values())) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.state.Command;
 import turtlelab.node.state.mvcc.KeyRange;
 import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.state.mvcc.KvView.Event;
@@ -68,6 +69,25 @@ class WatchBudgetTest {
 
         assertThat(client.received).hasSize(2).startsWith(new WatchStreamResponse.Compacted(0, 4));
         assertThat(client.events(1)).containsExactly("PUT other=@3");
+    }
+
+    @Test
+    void aCompactionThatOvertakesTheDispatcherCancelsNoSyncedWatch() {
+        var fixture = new WatchFixture();
+        var client = fixture.client();
+        client.sends(WatchFixture.watch("k", 0));
+        fixture.run();
+        fixture.put("k", "1");
+        fixture.put("k", "2");
+        fixture.state.apply(new Command.Compact(3), 1);
+        fixture.put("other", "");
+        fixture.put("other", "");
+
+        client.sends(WatchFixture.watch("k", 2));
+        fixture.run();
+
+        assertThat(client.events(0)).containsExactly("PUT k=1@2", "PUT k=2@3");
+        assertThat(client.events(1)).isEmpty();
     }
 
     private static List<List<Event>> run(long seed, WatchLimits limits) {

@@ -108,7 +108,9 @@ final class WatchFixture {
         state.publish(index);
     }
 
+    /** Compacts without waiting for the dispatcher, as the installation of a snapshot does. */
     void compact(long revision) {
+        state.kv().retainHistoryFrom(Long.MAX_VALUE);
         state.apply(new Command.Compact(revision), ++index);
         state.publish(index);
         while (state.isCompacting()) {

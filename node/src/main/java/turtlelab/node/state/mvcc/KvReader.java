@@ -112,6 +112,27 @@ final class KvReader {
         return selection.result(load(selection.positions, requested.options()));
     }
 
+    /** Runs a range or a transaction that writes nothing. */
+    KvResponse respondAt(Window window, Operation operation) {
+        var plan = TxnPlan.of(List.of(operation), this, window);
+        var rejection = plan.checkRanges(window);
+        if (rejection.isPresent()) {
+            if (operation instanceof Operation.Range) {
+                counter.range(); // etcd finds this out by reading.
+            }
+            return new KvResponse.Refused(rejection.get());
+        }
+        try {
+            var result = plan.read(this, window).getFirst();
+            return new KvResponse.Success(
+                    result instanceof KvResult.TxnDone(var succeeded, var responses, var _)
+                            ? new KvResult.TxnDone(succeeded, responses, window.revision())
+                            : result);
+        } catch (TooLargeException _) {
+            return new KvResponse.Refused(overflow().orElseThrow());
+        }
+    }
+
     /** Selects a range's versions without loading them. Only their revisions take memory. */
     RangeScan scan(Operation.Range range, Window window, PinnedVersions pin) {
         var options = range.options();

@@ -65,6 +65,10 @@ public final class KvStore {
     private final KvHasher hasher;
     private KvReader.Window applied;
     private volatile KvReader.Window published;
+    private volatile long retainedFrom = Long.MAX_VALUE;
+
+    /** The revision of the newest compaction that has begun to remove versions. */
+    private volatile long removedBefore;
 
     /**
      * The store's memory limits.
@@ -105,6 +109,7 @@ public final class KvStore {
         this.hasher = new KvHasher(index, revisionTable);
         this.applied = new KvReader.Window(rebuildIndex(progress), number(COMPACTED, NEVER));
         this.published = applied;
+        this.removedBefore = applied.compacted();
 
         if (number(REMOVED, NEVER) < applied.compacted()) {
             compaction.begin(applied.compacted());
@@ -206,7 +211,8 @@ public final class KvStore {
         if (isNewCompaction) {
             retained.freeze();
         }
-        if (compaction.isRunning()) {
+        if (compaction.isRunning() && applied.compacted() < retainedFrom) {
+            removedBefore = applied.compacted();
             compaction.step();
             if (!compaction.isRunning()) {
                 put(REMOVED, applied.compacted());
@@ -334,6 +340,11 @@ public final class KvStore {
         }
 
         @Override
+        public void retainHistoryFrom(long revision) {
+            retainedFrom = revision;
+        }
+
+        @Override
         public OptionalLong positionAt(Bytes key, long revision) {
             var history = index.get(key);
             long position = history == null ? KeyHistory.NONE : history.at(revision);
@@ -351,12 +362,12 @@ public final class KvStore {
             return respond(range, budget);
         }
 
-        /** Versions are removed after their compaction is published, so check after reading. */
+        /** Versions are removed after that is announced, so check after reading. */
         @Override
         public HistoryPage history(long first, long last, Predicate<Bytes> wanted) {
             try (var _ = storage.pin()) {
                 var found = revisionTable.history(first, last, wanted);
-                return PackedRevision.mainOf(first) < published.compacted() ? HistoryPage.COMPACTED : found;
+                return PackedRevision.mainOf(first) < removedBefore ? HistoryPage.COMPACTED : found;
             }
         }
 
@@ -372,30 +383,10 @@ public final class KvStore {
             }
             return read(window -> {
                 var reader = new KvReader(sources, limits.maxResponseBytes, budget);
-                var answer = respondAt(window, operation, reader);
+                var answer = reader.respondAt(window, operation);
                 reader.counter().endStep();
                 return answer;
             });
-        }
-
-        private static KvResponse respondAt(KvReader.Window window, Operation operation, KvReader reader) {
-            var plan = TxnPlan.of(List.of(operation), reader, window);
-            var rejection = plan.checkRanges(window);
-            if (rejection.isPresent()) {
-                if (operation instanceof Operation.Range) {
-                    reader.counter().range(); // etcd finds this out by reading.
-                }
-                return new KvResponse.Refused(rejection.get());
-            }
-            try {
-                var result = plan.read(reader, window).getFirst();
-                return new KvResponse.Success(
-                        result instanceof KvResult.TxnDone(var succeeded, var responses, var _)
-                                ? new KvResult.TxnDone(succeeded, responses, window.revision())
-                                : result);
-            } catch (KvReader.TooLargeException _) {
-                return new KvResponse.Refused(reader.overflow().orElseThrow());
-            }
         }
     }
 }

@@ -43,6 +43,12 @@ public interface KvView {
     /** Pins the versions that are readable now, for a response that is sent from disk. */
     PinnedVersions pin();
 
+    /**
+     * Delays the removal of compacted events from a revision on, so that {@link #history} still returns them. Each call
+     * replaces the last one. It is for the watch thread, which never waits for a client.
+     */
+    void retainHistoryFrom(long revision);
+
     /** The position of a key's version at a revision; empty if the key is absent there, or that is compacted. */
     OptionalLong positionAt(Bytes key, long revision);
 
@@ -121,7 +127,7 @@ public interface KvView {
      *
      * @param events in revision order
      * @param next the first position that was not scanned
-     * @param isCompacted whether its start is compacted; then there are no events
+     * @param isCompacted whether a compaction has begun to remove its start; then there are no events
      */
     record HistoryPage(List<Event> events, long next, boolean isCompacted) {
         static final HistoryPage COMPACTED = new HistoryPage(List.of(), 0, true);
