@@ -142,6 +142,12 @@ public final class TestNode implements AutoCloseable {
         return send(request(path).GET()).body();
     }
 
+    /** The value of a metric without labels. */
+    public long metric(String name) throws IOException, InterruptedException {
+        var text = fetch("/metrics?name%5B%5D=" + name).strip();
+        return (long) Double.parseDouble(text.substring(text.lastIndexOf(' ')));
+    }
+
     /** The full response of the JSON gateway. */
     public String v3(String path, String json) throws IOException, InterruptedException {
         var body = HttpRequest.BodyPublishers.ofString(json);

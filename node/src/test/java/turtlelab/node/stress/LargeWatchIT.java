@@ -144,9 +144,7 @@ final class LargeWatchIT {
     }
 
     private long sentBytes() throws Exception {
-        var metric = node.fetch("/metrics?name%5B%5D=etcd_network_client_grpc_sent_bytes_total")
-                .strip();
-        return (long) Double.parseDouble(metric.substring(metric.lastIndexOf(' ')));
+        return node.metric("etcd_network_client_grpc_sent_bytes_total");
     }
 
     @Test

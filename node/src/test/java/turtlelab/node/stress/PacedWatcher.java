@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -19,6 +20,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +35,7 @@ import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
 
 /** A watcher on any transport that reads a response only when the test asks for one. */
-interface PacedWatcher {
+public interface PacedWatcher {
     enum Transport {
         GRPC,
         GATEWAY,
@@ -64,7 +66,7 @@ interface PacedWatcher {
             var request = WatchRequest.newBuilder().setCreateRequest(create).build();
             var json = JsonFormat.printer().preservingProtoFieldNames().print(request);
             var watcher = switch (transport) {
-                case GRPC -> openGrpc(request);
+                case GRPC -> openGrpc(channel, List.of(request));
                 case GATEWAY -> openGateway(json);
                 case WEBSOCKET -> openWebSocket(json);
             };
@@ -72,7 +74,8 @@ interface PacedWatcher {
             return watcher;
         }
 
-        private PacedWatcher openGrpc(WatchRequest request) {
+        /** Opens one stream with these requests. */
+        public static PacedWatcher openGrpc(Channel channel, List<WatchRequest> requests) {
             var received = new LinkedBlockingQueue<CompletableFuture<WatchResponse>>();
             var call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
             var listener = new ClientCall.Listener<WatchResponse>() {
@@ -87,7 +90,7 @@ interface PacedWatcher {
                 }
             };
             call.start(listener, new Metadata());
-            call.sendMessage(request);
+            requests.forEach(call::sendMessage);
             return () -> {
                 call.request(1);
                 return take(received).get();

@@ -2,7 +2,6 @@ package turtlelab.node.stress.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,31 +11,34 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
+import turtlelab.api.ClusterGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.MemberAddRequest;
+import turtlelab.api.StatusRequest;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.fixture.TestNetwork;
+import turtlelab.node.app.TestNode;
 
 /**
- * A search for legal requests that end a node. Each seed stores data, starts bursts of generated calls that all stay
- * connected, and overwrites and deletes the data under them. The process must live, answer or refuse every call,
- * release its memory, and start again after a kill. docs/internals/testing.md describes the options.
+ * A search for legal requests that end a node or keep it from serving others. Each seed stores data, starts bursts of
+ * generated calls that all stay connected, and overwrites, deletes and compacts the data under them. The process must
+ * live, answer or refuse every call, serve a {@link Bystander}, release its memory, and start again after a kill.
+ * docs/internals/testing.md describes the options.
  */
 @StartsCluster
 final class ExhaustionSearchIT {
     private static final TestNetwork NETWORK = TestNetwork.allocate();
     private static final int BURSTS = 10;
-
-    /** Every third seed has one client for each call, which is cheap enough to try many more options. */
     private static final int SINGLE_CALLS = 80;
 
-    /** The page cache, the newest log entries, accounts and leases remain after all clients and keys are gone. */
-    private static final int RETAINED_MB = 22;
-
-    private static final int PROGRESS_BYTES = 50_000_000;
+    /** The page cache, the newest log entries, the v2 history, accounts and leases remain after all keys are gone. */
+    private static final int RETAINED_MB = 28;
 
     @TempDir
     private Path directory;
 
-    private final List<BurstClients> connected = new ArrayList<>();
+    private final List<SearchedNode> nodes = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
 
     static LongStream seeds() {
@@ -46,92 +48,142 @@ final class ExhaustionSearchIT {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void noLegalRequestEndsTheNode(long seed) throws Exception {
-        System.out.println("searching with seed " + seed);
+    void noLegalRequestEndsTheNode(long seed) {
         // Neighbouring seeds of Random begin with nearly the same numbers.
         var random = new Random(new SplittableRandom(seed).nextLong());
-        var node = new SearchedNode(directory, NETWORK);
-        try (node) {
-            node.awaitRevision();
-            long emptyHeap = node.measureLiveHeap();
-            applyLoad(node, random, seed % 3 == 2);
-            // Half of all seeds are killed under load instead, so that the restart finds all the data.
-            if (seed % 2 == 1) {
-                assertMemoryIsReleased(node, emptyHeap);
-            }
-            long revision = node.awaitRevision();
-            assertThat(node.log().lines().filter(it -> it.matches(".*(internal error|OutOfMemory).*")))
-                    .isEmpty();
-            node.close();
-            steps.add("restart");
-            try (var restarted = new SearchedNode(directory, NETWORK)) {
-                assertThat(restarted.awaitRevision()).isGreaterThanOrEqualTo(revision);
-            }
+        var plan = SearchPlan.generate(random, seed % 3 == 2);
+        addStep("seed " + seed + ": " + plan);
+        long buffers = ClientConnector.unreleasedBuffers();
+        try {
+            // Half of all seeds are killed under load, so that the restart finds all the data.
+            search(plan, random, seed % 2 == 0);
+            assertThat(ClientConnector.unreleasedBuffers() - buffers)
+                    .as("the buffers that the clients have leaked")
+                    .isZero();
         } catch (AssertionError | Exception failure) {
-            var log = node.log();
+            for (var node : nodes) {
+                var log = node.log();
+                steps.add("A node's log ends with:\n" + log.substring(Math.max(0, log.length() - 1_500)));
+            }
             throw new AssertionError(
-                    "-Dsearch.seed=%d -Dsearch.seeds=1 failed: %s%n%s%nThe node's log ends with:%n%s"
-                            .formatted(
-                                    seed,
-                                    failure.getMessage(),
-                                    String.join("\n", steps),
-                                    log.substring(Math.max(0, log.length() - 1_500))),
+                    "-Dsearch.seed=%d -Dsearch.seeds=1 failed: %s%n%s"
+                            .formatted(seed, failure.getMessage(), String.join("\n", steps)),
                     failure);
         } finally {
-            connected.forEach(BurstClients::close);
+            nodes.forEach(SearchedNode::close);
         }
     }
 
-    private void applyLoad(SearchedNode node, Random random, boolean isAlone) throws IOException {
-        var data = DataShape.pick(random);
-        steps.add("store " + data);
-        node.store(data, data.keys());
-        long revision = node.awaitRevision();
-        int bursts = isAlone ? SINGLE_CALLS : BURSTS;
-        for (int i = 1; i <= bursts; i++) {
-            startBurst(node, Burst.generate(random, data, revision, isAlone));
-            if (i == bursts * 7 / 10) {
-                steps.add("overwrite some keys");
-                node.store(data, 4 * data.keysPerTxn());
-            } else if (i == bursts * 9 / 10) {
-                steps.add("delete all keys");
-                node.deleteAll();
+    private void addStep(String step) {
+        steps.add(step);
+        LoggerFactory.getLogger(ExhaustionSearchIT.class).info(step);
+    }
+
+    private void search(SearchPlan plan, Random random, boolean isKilledUnderLoad) throws Exception {
+        var address = new TestNode(directory, NETWORK, 1);
+        var flags = new ArrayList<>(address.flags(address.entry()));
+        if (plan.follower() == SearchPlan.Follower.NEW) {
+            flags.add("--snapshot-count=10");
+        }
+        var node = new SearchedNode(address, plan.isSecured(), flags);
+        nodes.add(node);
+        var v3 = new V3Client(node);
+        try (var v2 = new V2Client(node);
+                var bursts = new BurstRunner(node, v2, this::addStep)) {
+            v3.awaitRevision();
+            long emptyHeap = isKilledUnderLoad ? 0 : node.measureLiveHeap();
+            prepare(new StoredData(plan, v3, v2));
+            applyLoad(plan, random, v3, bursts, new Bystander(v3, v2, random.nextBoolean()));
+            if (!isKilledUnderLoad) {
+                addStep("disconnect, and discard the data");
+                bursts.disconnect();
+                assertMemoryIsReleased(v3, v2, emptyHeap + RETAINED_MB);
             }
-            node.awaitRevision();
-        }
-        for (var clients : connected) {
-            assertThat(clients.errors().keySet())
-                    .as("%s", clients.burst)
-                    .allMatch(RefusalCheck::isDocumented, "documented");
-        }
-    }
-
-    private void startBurst(SearchedNode node, Burst burst) throws IOException {
-        steps.add(burst.toString());
-        var clients = burst.transport() == Burst.Transport.GRPC
-                ? new GrpcClients(burst, node.address())
-                : new JsonClients(burst, node.address());
-        connected.add(clients);
-        // Gigabytes of responses take minutes on a busy machine, so the timeout applies to a standstill.
-        while (clients.waiting() > 0) {
-            long before = clients.receivedBytes();
-            node.await(
-                    "no client waits for a response",
-                    clients::waiting,
-                    it -> it == 0 || clients.receivedBytes() > before + PROGRESS_BYTES);
-        }
-        clients.errors().forEach((error, count) -> steps.add("    " + count + " x " + error));
-        if (clients.haveEnded()) {
-            clients.close();
+            long revision = v3.awaitRevision();
+            for (var member : nodes) {
+                member.assertAlive();
+                assertThat(member.log().lines().filter(it -> it.matches(".*(internal error|OutOfMemory).*")))
+                        .isEmpty();
+            }
+            addStep("restart");
+            node.restart();
+            assertThat(v3.awaitRevision()).isGreaterThanOrEqualTo(revision);
         }
     }
 
-    private void assertMemoryIsReleased(SearchedNode node, long emptyHeap) {
-        steps.add("disconnect, and discard the data");
-        connected.forEach(BurstClients::close);
-        node.discardData();
-        long limit = emptyHeap + RETAINED_MB;
+    private void prepare(StoredData data) throws Exception {
+        if (data.plan().isSecured()) {
+            nodes.getFirst().enableAuthentication();
+        }
+        if (data.plan().follower() == SearchPlan.Follower.PAUSED) {
+            addFollower();
+            awaitFollower();
+        }
+        addStep("store the data");
+        data.store();
+        if (data.plan().follower() == SearchPlan.Follower.PAUSED) {
+            nodes.getLast().process().pause();
+        }
+        if (data.plan().expiry() != SearchPlan.Expiry.NONE) {
+            addStep("let TTLs and leases expire together");
+            data.expireTogether();
+        }
+    }
+
+    private void applyLoad(SearchPlan plan, Random random, V3Client v3, BurstRunner bursts, Bystander bystander)
+            throws Exception {
+        long revision = v3.awaitRevision();
+        int count = plan.isAlone() ? SINGLE_CALLS : BURSTS;
+        for (int i = 1; i <= count; i++) {
+            bursts.start(Burst.generate(random, plan, revision));
+            if (i == count / 2 && plan.follower() == SearchPlan.Follower.PAUSED) {
+                addStep("resume the follower");
+                nodes.getLast().process().resume();
+            } else if (i == count / 2 && plan.follower() == SearchPlan.Follower.NEW) {
+                addFollower();
+            } else if (i == count * 7 / 10) {
+                addStep("overwrite some keys");
+                v3.store(plan.data(), 4 * plan.data().keysPerTxn());
+            } else if (i == count * 9 / 10) {
+                addStep("delete all keys, put some, and compact");
+                v3.deleteAll();
+                v3.store(plan.data(), 1);
+                v3.compact();
+            }
+            bystander.assertServed();
+        }
+        bursts.assertErrorsAreDocumented();
+        if (plan.follower() != SearchPlan.Follower.NONE) {
+            awaitFollower();
+        }
+    }
+
+    /** The follower is a learner, so that the first node keeps its quorum without it. */
+    private void addFollower() {
+        addStep("add a follower");
+        var address = new TestNode(directory, NETWORK, 2);
+        var _ = ClusterGrpc.newBlockingStub(nodes.getFirst().channel())
+                .memberAdd(MemberAddRequest.newBuilder()
+                        .addPeerURLs(address.peerUrl())
+                        .setIsLearner(true)
+                        .build());
+        var flags = new ArrayList<>(address.flags(new TestNode(directory, NETWORK, 1).entry() + "," + address.entry()));
+        flags.add("--initial-cluster-state=existing");
+        nodes.add(new SearchedNode(address, false, flags));
+    }
+
+    private void awaitFollower() {
+        long index = MaintenanceGrpc.newBlockingStub(nodes.getFirst().channel())
+                .status(StatusRequest.getDefaultInstance())
+                .getRaftAppliedIndex();
+        nodes.getLast().await("the follower has caught up", nodes.getLast()::appliedIndex, it -> it >= index);
+    }
+
+    private static void assertMemoryIsReleased(V3Client v3, V2Client v2, long limit) {
+        var node = v3.node();
+        node.await("the v2 keys are deleted", () -> v2.deleteTree(V2Shape.DIRECTORY), it -> it.matches("|100"));
+        v3.discardData();
         node.await("at most " + limit + " MiB are in use", node::measureLiveHeap, it -> it <= limit);
-        node.await("the budgets are free", node::exchangeLargeMessages, it -> it > 7_000_000);
+        node.await("the budgets are free", v3::exchangeLargeMessages, it -> it > 7_000_000);
     }
 }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import turtlelab.node.grpc.EtcdError;
 
@@ -12,7 +14,21 @@ import turtlelab.node.grpc.EtcdError;
 final class RefusalCheck {
     private static final Path MANUAL = Path.of("../docs/reference/differences-from-etcd.md");
 
+    private static final Pattern V3_ERROR = Pattern.compile("\"message\":\"(.*?)\",\"|^(etcdserver: .*)\n");
+
+    /** The codes below 200 report the state of a key, and the others have their reason as the cause. */
+    private static final Pattern V2_ERROR = Pattern.compile("\"errorCode\":(1\\d\\d),|\"cause\":\"(.*?)\",\"");
+
     private RefusalCheck() {}
+
+    /** Finds the error in the beginning of an HTTP body of either API. */
+    static Optional<String> findError(String body) {
+        var error = (body.startsWith("{\"errorCode") ? V2_ERROR : V3_ERROR).matcher(body);
+        return error.find()
+                ? Optional.of(Objects.requireNonNullElse(error.group(1), error.group(2))
+                        .replace("\\", ""))
+                : Optional.empty();
+    }
 
     /** Whether the text is an error of the API. One for a lack of memory must also be quoted under "Limits". */
     static boolean isDocumented(String text) {
@@ -23,7 +39,7 @@ final class RefusalCheck {
                         : error.code() != Status.Code.INTERNAL;
             }
         }
-        return false;
+        return text.matches("1\\d\\d") || isUnderLimits(text);
     }
 
     private static boolean isUnderLimits(String text) {

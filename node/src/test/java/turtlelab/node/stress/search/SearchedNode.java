@@ -3,63 +3,153 @@ package turtlelab.node.stress.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
-import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import turtlelab.api.AlarmRequest;
-import turtlelab.api.CompactionRequest;
-import turtlelab.api.DeleteRangeRequest;
-import turtlelab.api.KVGrpc;
-import turtlelab.api.LeaseGrantRequest;
-import turtlelab.api.LeaseGrpc;
-import turtlelab.api.MaintenanceGrpc;
-import turtlelab.api.PutRequest;
-import turtlelab.api.PutResponse;
-import turtlelab.api.RangeRequest;
-import turtlelab.api.TxnRequest;
+import javax.net.ssl.SSLContext;
+import turtlelab.api.AuthEnableRequest;
+import turtlelab.api.AuthGrpc;
+import turtlelab.api.AuthUserAddRequest;
+import turtlelab.api.AuthUserGrantRoleRequest;
+import turtlelab.api.AuthenticateRequest;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.common.fixture.ServerProcess;
-import turtlelab.common.fixture.TestNetwork;
+import turtlelab.common.tls.TestCa;
 import turtlelab.node.app.TestNode;
 
-/** A node with a small heap in a process of its own, and the well-behaved client that prepares and inspects it. */
+/** A node with a small heap in a process of its own, which can be paused and restarted. */
 final class SearchedNode implements AutoCloseable {
-    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+    static final AuthenticateRequest LOGIN = AuthenticateRequest.newBuilder()
+            .setName("root")
+            .setPassword("secret")
+            .build();
 
     private final Path directory;
     private final TestNode node;
+    private final List<String> command;
+    private final Optional<SSLContext> tls;
     private final ManagedChannel channel;
-    private final ServerProcess process;
+    private ServerProcess process;
+    private volatile String token = "";
 
-    SearchedNode(Path directory, TestNetwork network) {
-        this.directory = directory;
-        this.node = new TestNode(directory, network, 1);
-        var command = new ArrayList<>(node.flags(node.entry()));
-        command.add("--bcrypt-cost=4");
+    /** Starts a node. With TLS it also serves plain text, which is much faster for storing the data. */
+    SearchedNode(TestNode node, boolean hasTls, List<String> flags) {
+        this.directory = node.directory().getParent();
+        this.node = node;
         var other = System.getProperty("search.program");
+        command = new ArrayList<>(flags);
         command.addFirst(
                 other == null ? BuiltPrograms.program("node/bin/turtled").toString() : other);
-        var environment = Map.of("TURTLED_HEAP", System.getProperty("search.heap", "96m"), "TURTLED_JIT", "c1");
-        process = ServerProcess.start(directory.resolve("node.log"), environment, command);
-        channel = NettyChannelBuilder.forAddress(address()).usePlaintext().build();
+        command.add("--bcrypt-cost=4");
+        var moreUrls = hasTls ? ",https://" + node.host() + ":2379,unixs://" : ",unix://";
+        command.add("--listen-client-urls=" + node.clientUrl() + moreUrls + socket());
+        if (hasTls) {
+            var files = new TestCa(directory.resolve("certs")).issue("", node.host());
+            command.addAll(List.of("--cert-file=" + files.certificate(), "--key-file=" + files.key()));
+            tls = Optional.of(files.read().context());
+        } else {
+            tls = Optional.empty();
+        }
+        process = startProcess();
+        channel = NettyChannelBuilder.forAddress(node.host(), 2379)
+                .usePlaintext()
+                .flowControlWindow(1 << 20)
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build();
     }
 
-    InetSocketAddress address() {
-        return new InetSocketAddress(InetAddress.ofLiteral(node.host()), 2379);
+    private ServerProcess startProcess() {
+        var environment = Map.of("TURTLED_HEAP", System.getProperty("search.heap", "96m"), "TURTLED_JIT", "c1");
+        return ServerProcess.start(directory.resolve(node.name() + ".log"), environment, command);
+    }
+
+    private Path socket() {
+        return directory.resolve(node.name() + ".sock");
+    }
+
+    ServerProcess process() {
+        return process;
+    }
+
+    /** Kills the node if it runs, starts it again, and logs in if that is needed. */
+    void restart() {
+        process.close();
+        process = startProcess();
+        if (!token.isEmpty()) {
+            token = "";
+            logIn();
+        }
+    }
+
+    void enableAuthentication() {
+        var auth = AuthGrpc.newBlockingStub(channel());
+        var _ = auth.userAdd(AuthUserAddRequest.newBuilder()
+                .setName("root")
+                .setPassword(LOGIN.getPassword())
+                .build());
+        var _ = auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                .setUser("root")
+                .setRole("root")
+                .build());
+        var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        logIn();
+    }
+
+    private void logIn() {
+        token = await(
+                "root is logged in",
+                () -> AuthGrpc.newBlockingStub(channel()).authenticate(LOGIN).getToken(),
+                it -> !it.isEmpty());
+    }
+
+    String clientUrl() {
+        return node.clientUrl();
+    }
+
+    ClientConnector connector() {
+        return new ClientConnector(
+                new InetSocketAddress(InetAddress.ofLiteral(node.host()), 2379),
+                UnixDomainSocketAddress.of(socket()),
+                tls,
+                token);
+    }
+
+    /** The connection of the well-behaved clients, with the deadline of one call. */
+    Channel channel() {
+        channel.resetConnectBackoff();
+        return GrpcChannels.withDeadline(streamChannel(), Deadline.after(TestTimeouts.seconds(120), TimeUnit.SECONDS));
+    }
+
+    Channel streamChannel() {
+        var headers = new Metadata();
+        if (!token.isEmpty()) {
+            headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
+        }
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /** Reads the applied index from the metrics, which need no login. */
+    long appliedIndex() throws IOException, InterruptedException {
+        return node.metric("etcd_server_proposals_applied_total");
     }
 
     /** Waits for a value, but fails at once if the process ends. */
@@ -77,95 +167,12 @@ final class SearchedNode implements AutoCloseable {
         assertThat(process.isAlive()).as("the node is alive").isTrue();
     }
 
+    boolean hasRefusedConnections() {
+        return log().contains("too many connections");
+    }
+
     String log() {
         return process.output();
-    }
-
-    /** Returns the revision of a linearizable read, as soon as the node serves one. */
-    long awaitRevision() {
-        var read = RangeRequest.newBuilder().setKey(ALL_KEYS).build();
-        return await(
-                "the node serves a read",
-                () -> {
-                    channel.resetConnectBackoff();
-                    disarmAlarms();
-                    return kv().range(read).getHeader().getRevision();
-                },
-                it -> it > 0);
-    }
-
-    /** Writes the first keys of a shape, up to the first refusal. */
-    void store(DataShape data, int keys) {
-        var lease = LeaseGrantRequest.newBuilder()
-                .setID(DataShape.LEASE)
-                .setTTL(100_000)
-                .build();
-        tryCall(() ->
-                LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(timeout()).leaseGrant(lease));
-        for (int first = 0; first < Math.min(keys, data.keys()); first += data.keysPerTxn()) {
-            var txn = data.txnFrom(first);
-            if (!tryCall(() -> kv().txn(txn))) {
-                return;
-            }
-        }
-    }
-
-    void deleteAll() {
-        var all = DeleteRangeRequest.newBuilder()
-                .setKey(ALL_KEYS)
-                .setRangeEnd(ALL_KEYS)
-                .build();
-        tryCall(() -> kv().deleteRange(all));
-    }
-
-    /** Leaves one small key. The second compaction drops the deletions, which the first has to keep. */
-    void discardData() {
-        awaitRevision();
-        deleteAll();
-        compact();
-        var put = PutRequest.newBuilder().setKey(ALL_KEYS).build();
-        await(
-                "the node accepts a put",
-                () -> {
-                    disarmAlarms();
-                    return kv().put(put);
-                },
-                PutResponse::hasHeader);
-        compact();
-    }
-
-    private void compact() {
-        var compaction = CompactionRequest.newBuilder()
-                .setRevision(awaitRevision())
-                .setPhysical(true)
-                .build();
-        tryCall(() -> kv().compact(compaction));
-    }
-
-    private void disarmAlarms() {
-        var maintenance = MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(timeout());
-        for (var alarm : maintenance.alarm(AlarmRequest.getDefaultInstance()).getAlarmsList()) {
-            var _ = maintenance.alarm(AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                    .setMemberID(alarm.getMemberID())
-                    .setAlarm(alarm.getAlarm())
-                    .build());
-        }
-    }
-
-    /** Makes a call that needs much of the budgets for requests and responses, and returns the response's size. */
-    int exchangeLargeMessages() {
-        var txn = TxnRequest.newBuilder();
-        txn.addSuccessBuilder()
-                .getRequestPutBuilder()
-                .setKey(ALL_KEYS)
-                .setValue(ByteString.copyFrom(new byte[1_500_000]));
-        for (int i = 0; i < 5; i++) {
-            txn.addSuccessBuilder().getRequestRangeBuilder().setKey(ALL_KEYS);
-        }
-        return kv().withMaxInboundMessageSize(Integer.MAX_VALUE)
-                .txn(txn.build())
-                .getSerializedSize();
     }
 
     /** The size of the reachable objects in MiB, after a full garbage collection. */
@@ -177,25 +184,6 @@ final class SearchedNode implements AutoCloseable {
             var text = histogram.output().strip();
             return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)) >> 20;
         }
-    }
-
-    private boolean tryCall(Supplier<?> call) {
-        try {
-            var _ = call.get();
-            return true;
-        } catch (StatusRuntimeException e) {
-            assertAlive();
-            assertThat(e.getStatus().getDescription()).matches(RefusalCheck::isDocumented, "a documented refusal");
-            return false;
-        }
-    }
-
-    private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(timeout());
-    }
-
-    private static Duration timeout() {
-        return TestTimeouts.ofSeconds(120);
     }
 
     /** Kills the node. */

@@ -1,0 +1,67 @@
+package turtlelab.node.stress.search;
+
+import static turtlelab.common.fixture.Eventually.eventually;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import turtlelab.node.base.TimeSource;
+
+/** The steps of a search that store its data, and that let many TTLs and leases expire together. */
+record StoredData(SearchPlan plan, V3Client v3, V2Client v2) {
+    private static final int WRITERS = 16;
+    private static final int LEASES = 500;
+    private static final long FIRST_LEASE = 1_000;
+
+    private interface NumberedWrite {
+        void send(int number) throws Exception;
+    }
+
+    void store() throws Exception {
+        var value = "v".repeat(plan.v2Data().valueBytes());
+        writeInParallel(plan.v2Data().keys(), number -> v2.set(V2Shape.key(number), value));
+        v3.store(plan.data(), plan.data().keys());
+    }
+
+    /** On a slow machine the first ones expire early, which makes the step easier for the node but does not fail it. */
+    void expireTogether() throws Exception {
+        int keys = plan.v2Data().keys();
+        var due = TimeSource.SYSTEM.now().plusMillis(3_000 + 2L * keys);
+        LongSupplier ttl =
+                () -> Math.max(1, Duration.between(TimeSource.SYSTEM.now(), due).toSeconds());
+        writeInParallel(LEASES, number -> v3.putWithLease(FIRST_LEASE + number, ttl.getAsLong()));
+        writeInParallel(keys, number -> v2.set(V2Shape.neighbour(number) + "?ttl=" + ttl.getAsLong(), "1"));
+
+        var node = v3.node();
+        if (plan.expiry() == SearchPlan.Expiry.PAUSED) {
+            node.process().pause();
+            eventually("the TTLs have run out", TimeSource.SYSTEM::now, due::isBefore);
+            node.process().resume();
+        } else if (plan.expiry() == SearchPlan.Expiry.STOPPED) {
+            node.process().stop();
+            node.process().exitWithin(60);
+            eventually("the TTLs have run out", TimeSource.SYSTEM::now, due::isBefore);
+            node.restart();
+        }
+        node.await("the leases have expired", v3::countExpiringKeys, it -> it == 0);
+        node.await("the v2 keys have expired", () -> v2.exists(V2Shape.neighbour(keys - 1)), it -> !it);
+    }
+
+    private static void writeInParallel(int count, NumberedWrite write) throws Exception {
+        var writes = new ArrayList<Callable<Integer>>();
+        IntStream.range(0, count)
+                .forEach(number -> writes.add(() -> {
+                    write.send(number);
+                    return number;
+                }));
+        try (var threads = Executors.newFixedThreadPool(
+                WRITERS, Thread.ofVirtual().name("writer").factory())) {
+            for (var done : threads.invokeAll(writes)) {
+                done.get();
+            }
+        }
+    }
+}
