@@ -10,12 +10,14 @@ public final class HeapAccount {
     private final HeapTotal total;
     private final long limit;
     private final long reserve;
+    private final boolean hasPriority;
     private final AtomicLong used = new AtomicLong();
 
-    HeapAccount(HeapTotal total, long limit, long reserve) {
+    HeapAccount(HeapTotal total, long limit, long reserve, boolean hasPriority) {
         this.total = total;
         this.limit = limit;
         this.reserve = reserve;
+        this.hasPriority = hasPriority;
     }
 
     public long limit() {
@@ -52,7 +54,9 @@ public final class HeapAccount {
     }
 
     private long availableAt(long usedBytes) {
-        return Math.clamp(limit - usedBytes, 0, Math.max(0, reserve - usedBytes) + Math.max(0, total.free()));
+        long free = total.free();
+        long leftToOthers = hasPriority ? 0 : (free + Math.max(0, usedBytes - reserve)) / 5;
+        return Math.clamp(limit - usedBytes, 0, Math.max(0, reserve - usedBytes) + Math.max(0, free - leftToOthers));
     }
 
     private void updateTotal(long before, long after) {

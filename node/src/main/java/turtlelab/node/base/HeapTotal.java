@@ -23,12 +23,17 @@ public final class HeapTotal {
     }
 
     /**
-     * Opens an account.
+     * Opens an account that takes at most four fifths of what the others leave, so that clients can still connect.
      *
      * @param reserve what it may use without drawing on the total, so that other resources cannot starve it
      */
     public HeapAccount openAccount(long limit, long reserve) {
-        return new HeapAccount(this, limit, reserve);
+        return new HeapAccount(this, limit, reserve, false);
+    }
+
+    /** Opens an account that may take all that is left, because no client can be served without it. */
+    public HeapAccount openPriorityAccount(long limit, long reserve) {
+        return new HeapAccount(this, limit, reserve, true);
     }
 
     /** The bytes that are left. They are negative after memory was taken that could not be refused. */

@@ -34,8 +34,8 @@ public final class ResponseMemoryPool {
      * @param timeout the total time that one call may wait for memory
      */
     public ResponseMemoryPool(long bytes, Duration timeout) {
-        this.memory =
-                new ByteSemaphore(HeapTotal.OF_PROCESS.openAccount(bytes, HeapShares.MESSAGE_RESERVE), MAX_WAITING);
+        this.memory = new ByteSemaphore(
+                HeapTotal.OF_PROCESS.openPriorityAccount(bytes, HeapShares.MESSAGE_RESERVE), MAX_WAITING);
         this.timeoutMillis = timeout.toMillis();
     }
 

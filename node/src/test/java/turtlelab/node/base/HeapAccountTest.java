@@ -8,7 +8,7 @@ import turtlelab.node.listener.admission.ByteSemaphore;
 class HeapAccountTest {
     private final HeapTotal total = new HeapTotal(100);
     private final HeapAccount first = total.openAccount(110, 10);
-    private final HeapAccount second = total.openAccount(80, 10);
+    private final HeapAccount second = total.openPriorityAccount(80, 10);
 
     @Test
     void anAccountAloneReachesItsLimit() {
@@ -33,5 +33,12 @@ class HeapAccountTest {
 
         assertThat(semaphore.acquire(50)).isCompletedWithValue(false);
         assertThat(semaphore.acquire(10)).isCompletedWithValue(true);
+    }
+
+    @Test
+    void anOrdinaryAccountLeavesRoomForOneWithPriority() {
+        assertThat(first.tryAcquire(90)).isTrue();
+        assertThat(first.available()).isZero();
+        assertThat(second.available()).isEqualTo(30);
     }
 }

@@ -14,7 +14,7 @@ public final class ConnectionLimit {
 
     private static final int TLS_BYTES = 5 * 1024;
 
-    private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(Long.MAX_VALUE);
+    private final HeapAccount memory = HeapTotal.OF_PROCESS.openPriorityAccount(Long.MAX_VALUE, HeapShares.RESERVE);
     private final AtomicInteger open = new AtomicInteger();
     private final int plainBytes;
 
