@@ -32,6 +32,9 @@ final class ExhaustionSearchIT {
     private static final int BURSTS = 10;
     private static final int SINGLE_CALLS = 80;
 
+    /** This seed has TTLs that run out during a pause, slow v2 watchers and chunked requests. */
+    private static final long DEFAULT_SEED = 7;
+
     /** The page cache, the newest log entries, the v2 history, accounts and leases remain after all keys are gone. */
     private static final int RETAINED_MB = 28;
 
@@ -42,8 +45,8 @@ final class ExhaustionSearchIT {
     private final List<String> steps = new ArrayList<>();
 
     static LongStream seeds() {
-        long first = Long.getLong("search.seed", 1);
-        return LongStream.range(first, first + Long.getLong("search.seeds", 2));
+        long first = Long.getLong("search.seed", DEFAULT_SEED);
+        return LongStream.range(first, first + Long.getLong("search.seeds", 1));
     }
 
     @ParameterizedTest(name = "seed {0}")

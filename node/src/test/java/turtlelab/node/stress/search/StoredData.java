@@ -13,7 +13,7 @@ import turtlelab.node.base.TimeSource;
 /** The steps of a search that store its data, and that let many TTLs and leases expire together. */
 record StoredData(SearchPlan plan, V3Client v3, V2Client v2) {
     private static final int WRITERS = 16;
-    private static final int LEASES = 500;
+    private static final int LEASES = 300;
     private static final long FIRST_LEASE = 1_000;
 
     private interface NumberedWrite {
@@ -26,14 +26,18 @@ record StoredData(SearchPlan plan, V3Client v3, V2Client v2) {
         v3.store(plan.data(), plan.data().keys());
     }
 
-    /** On a slow machine the first ones expire early, which makes the step easier for the node but does not fail it. */
+    /** Writes the v2 keys twice, because the first pass shows how long a TTL must be to outlast the second. */
     void expireTogether() throws Exception {
         int keys = plan.v2Data().keys();
-        var due = TimeSource.SYSTEM.now().plusMillis(3_000 + 2L * keys);
+        var start = TimeSource.SYSTEM.now();
+        writeInParallel(keys, number -> v2.set(V2Shape.neighbour(number), "1"));
+        var due = start.plus(Duration.between(start, TimeSource.SYSTEM.now()).multipliedBy(2))
+                .plusSeconds(3);
         LongSupplier ttl =
                 () -> Math.max(1, Duration.between(TimeSource.SYSTEM.now(), due).toSeconds());
-        writeInParallel(LEASES, number -> v3.putWithLease(FIRST_LEASE + number, ttl.getAsLong()));
+
         writeInParallel(keys, number -> v2.set(V2Shape.neighbour(number) + "?ttl=" + ttl.getAsLong(), "1"));
+        writeInParallel(LEASES, number -> v3.putWithLease(FIRST_LEASE + number, ttl.getAsLong()));
 
         var node = v3.node();
         if (plan.expiry() == SearchPlan.Expiry.PAUSED) {

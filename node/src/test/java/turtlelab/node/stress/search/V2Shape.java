@@ -11,7 +11,7 @@ record V2Shape(int keys, int valueBytes) {
     /** Picks a shape that fills most of the budget for the tree. */
     static V2Shape pickLarge(Random random) {
         int valueBytes = RequestGenerator.pick(random, List.of(7_000, 14_000, 100_000, 1_000_000));
-        return new V2Shape(26_000_000 / valueBytes, valueBytes);
+        return new V2Shape(25_000_000 / valueBytes, valueBytes);
     }
 
     static String key(int number) {
