@@ -31,6 +31,9 @@ public final class HeapShares {
     /** How far the data may grow beyond the total. */
     public static final long DATA_OVERDRAFT = part(1);
 
+    /** Room for the large pages and values that are being read or written. It is drawn from the total. */
+    public static final long WORKING_SET = Math.min(part(6), 16 << 20);
+
     public static final long STREAMS = part(12);
 
     /** Beyond this the process would spend all its time in garbage collection. */

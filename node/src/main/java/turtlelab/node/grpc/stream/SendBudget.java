@@ -1,6 +1,7 @@
 package turtlelab.node.grpc.stream;
 
 import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.HeapTotal;
 
 /**
@@ -18,7 +19,7 @@ public final class SendBudget {
     private final HeapAccount memory;
 
     public SendBudget(long capacity) {
-        this.memory = HeapTotal.OF_PROCESS.openAccount(capacity);
+        this.memory = HeapTotal.OF_PROCESS.openPriorityAccount(capacity, HeapShares.RESERVE);
     }
 
     /** The bytes that one stream may currently buffer. */

@@ -2,6 +2,7 @@ package turtlelab.node.grpc.watch;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.lang.ref.WeakReference;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,11 @@ final class StoredEvents implements StoredField {
     private final List<Piece> pieces = new ArrayList<>();
     private long unmeasured;
     private volatile boolean hasMemory;
+
+    /** Many streams usually need the same piece, whose page may be too large for the cache. */
+    private volatile WeakReference<LoadedPiece> lastRead = new WeakReference<>(null);
+
+    private record LoadedPiece(int number, List<? extends Message> events) {}
 
     @SuppressWarnings("ArrayRecordComponent") // A response may have a million positions.
     private record Piece(long first, long last, int bytes, long[] previous) {}
@@ -114,7 +120,15 @@ final class StoredEvents implements StoredField {
 
     @Override
     public List<? extends Message> read(int number) {
-        var piece = pieces.get(number);
+        var loaded = lastRead.get();
+        if (loaded == null || loaded.number != number) {
+            loaded = new LoadedPiece(number, load(pieces.get(number)));
+            lastRead = new WeakReference<>(loaded);
+        }
+        return loaded.events;
+    }
+
+    private List<? extends Message> load(Piece piece) {
         var previous = Arrays.stream(piece.previous).iterator();
         var part = new EventSpan(span.range(), span.options(), piece.first, piece.last);
         return toMessages(part.read(versions, piece.first, event -> withPrevious(event, previous.nextLong())));

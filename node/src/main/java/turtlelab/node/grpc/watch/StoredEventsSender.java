@@ -20,9 +20,13 @@ import turtlelab.node.watch.EventSpan;
 
 /** The sender of all watch responses whose events stay in the store. Thread-safe; blocks. */
 final class StoredEventsSender {
+    /** The stack of a thread that waits for its client, as measured. */
+    private static final int THREAD_BYTES = 5 * 1024;
+
     private final KvView kv;
     private final PieceLoader loader;
     private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.PREVIOUS_POSITIONS);
+    private final HeapAccount threads = HeapTotal.OF_PROCESS.openAccount(Long.MAX_VALUE, 0);
     private final Map<EventSpan, SharedEvents> inFlight = new HashMap<>();
 
     private record SharedEvents(StoredEvents events, AtomicInteger streams) {}
@@ -43,6 +47,7 @@ final class StoredEventsSender {
         if (events == null) {
             return false;
         }
+        threads.add(THREAD_BYTES);
         try {
             var sizes = events.measure(kv, loader, client);
             var sender = new StoredResponseSender(sink, client, loader, events);
@@ -56,6 +61,7 @@ final class StoredEventsSender {
             }
             return true;
         } finally {
+            threads.release(THREAD_BYTES);
             release(span);
         }
     }

@@ -8,6 +8,7 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ClientWaiter;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.storage.StorageRetiredException;
+import turtlelab.node.watch.EventBatch;
 import turtlelab.node.watch.EventSpan;
 import turtlelab.node.watch.WatchClient;
 import turtlelab.node.watch.WatchHub;
@@ -20,6 +21,9 @@ import turtlelab.node.watch.WatchStreamResponse;
  */
 final class WatchSender implements WatchClient {
     private static final Logger LOG = LoggerFactory.getLogger(WatchSender.class);
+
+    /** Smaller responses take less memory in the send buffer than a thread that would send them from the store. */
+    private static final int MIN_STORED_BYTES = 6 * 1024;
 
     private final ResponseSink<WatchReply> sink;
     private final WatchWriter writer;
@@ -60,8 +64,7 @@ final class WatchSender implements WatchClient {
 
     @Override
     public void send(WatchStreamResponse response) {
-        if (response instanceof WatchStreamResponse.Events(var id, var batch, var _)
-                && !(batch.isLoaded() && sink.buffer().hasRoomFor(batch.estimatedSize()))) {
+        if (response instanceof WatchStreamResponse.Events(var id, var batch, var _) && !canSendFromMemory(batch)) {
             var envelope = writer.at(batch.revision()).setWatchId(id);
             var span = batch.span(); // The thread must not hold the batch, whose events may be in memory.
             int count = batch.count();
@@ -70,6 +73,11 @@ final class WatchSender implements WatchClient {
         } else {
             writer.write(response).forEach(sink::send);
         }
+    }
+
+    private boolean canSendFromMemory(EventBatch batch) {
+        return batch.isLoaded()
+                && (batch.estimatedSize() < MIN_STORED_BYTES || sink.buffer().hasRoomFor(batch.estimatedSize()));
     }
 
     private void sendFromStore(WatchResponse.Builder envelope, EventSpan span, int count) {

@@ -12,6 +12,7 @@ import turtlelab.node.base.HeapTotal;
 final class DataAccount {
     private final HeapTotal total;
     private final HeapAccount memory;
+    private final HeapAccount workingSet;
     private boolean isClosed;
 
     /** The part of the total's deficit that growing data has caused. Clients alone never raise an alarm. */
@@ -20,10 +21,17 @@ final class DataAccount {
     DataAccount(HeapTotal total) {
         this.total = total;
         this.memory = total.openAccount(Long.MAX_VALUE);
+        this.workingSet = total.openAccount(Long.MAX_VALUE);
     }
 
-    synchronized void update(long bytes) {
-        long growth = (isClosed ? 0 : bytes) - memory.used();
+    /** The working set grows with the state file. It yields to the data, which must be able to reach its limit. */
+    synchronized void update(long heapBytes, long fileBytes) {
+        if (isClosed) {
+            return;
+        }
+        long room = Math.clamp(HeapShares.DATA - heapBytes, 0, HeapShares.WORKING_SET);
+        workingSet.add(Math.min(fileBytes, room) - workingSet.used());
+        long growth = heapBytes - memory.used();
         memory.add(growth);
         overdraft = Math.max(0, Math.min(overdraft + growth, -total.free()));
     }
@@ -33,7 +41,7 @@ final class DataAccount {
     }
 
     synchronized void close() {
+        update(0, 0);
         isClosed = true;
-        update(0);
     }
 }

@@ -79,7 +79,9 @@ public final class QuotaMonitor {
      */
     public void tick() {
         var memory = replica.view().memory();
-        heap.update(memory.data().heapBytes() + memory.accountBytes());
+        heap.update(
+                memory.data().heapBytes() + memory.accountBytes(),
+                replica.storage().liveBytes());
         if (isRaised()) {
             return;
         }

@@ -69,7 +69,7 @@ final class BurstRunner implements AutoCloseable {
             assertThat(clients.errors().keySet())
                     .as("%s", burst)
                     .filteredOn(it -> !(mayBeCutOff && it.startsWith(BurstClients.DISCONNECTED)))
-                    .filteredOn(it -> burst.finishesRequests() || !it.startsWith("HTTP status 400"))
+                    .filteredOn(it -> burst.finishesRequests() || !it.startsWith("HTTP status 408"))
                     .allMatch(RefusalCheck::isDocumented, "documented");
         }
     }
