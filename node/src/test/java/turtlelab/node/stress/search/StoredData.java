@@ -21,6 +21,8 @@ record StoredData(SearchPlan plan, V3Client v3, V2Client v2) {
     }
 
     void store() throws Exception {
+        // The small keys come first, so that they end up in the same pages as the large values.
+        writeInParallel(plan.v2Data().keys(), number -> v2.set(V2Shape.neighbour(number), "1"));
         var value = "v".repeat(plan.v2Data().valueBytes());
         writeInParallel(plan.v2Data().keys(), number -> v2.set(V2Shape.key(number), value));
         v3.store(plan.data(), plan.data().keys());
