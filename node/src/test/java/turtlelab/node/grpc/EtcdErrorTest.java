@@ -101,7 +101,6 @@ class EtcdErrorTest {
             RESOURCE_EXHAUSTED etcdserver: too many alarms; disarm some
             RESOURCE_EXHAUSTED etcdserver: too many requests: too many open streams; close some, \
             or raise the heap (TURTLED_HEAP)
-            UNAVAILABLE etcdserver: a response was compacted while it was sent; retry the request
             INTERNAL grpc: error unmarshalling request
             INTERNAL etcdserver: internal error
             """;
