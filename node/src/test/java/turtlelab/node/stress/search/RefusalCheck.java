@@ -14,7 +14,7 @@ import turtlelab.node.grpc.EtcdError;
 final class RefusalCheck {
     private static final Path MANUAL = Path.of("../docs/reference/differences-from-etcd.md");
 
-    private static final Pattern V3_ERROR = Pattern.compile("\"message\":\"(.*?)\",\"|^(etcdserver: .*)\n");
+    private static final Pattern V3_ERROR = Pattern.compile("\"message\":\"(.*?)\",\"|^(etcdserver: [^\"]*)\n");
 
     /** The codes below 200 report the state of a key, and the others have their reason as the cause. */
     private static final Pattern V2_ERROR = Pattern.compile("\"errorCode\":(1\\d\\d),|\"cause\":\"(.*?)\",\"");
