@@ -2,6 +2,9 @@ package turtlelab.node.grpc.stream;
 
 import com.google.protobuf.ByteString;
 import java.nio.channels.ClosedChannelException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -14,6 +17,9 @@ public final class PieceLoader {
     private final ReentrantLock reading = new ReentrantLock(true);
     private final int capacity;
     private final Semaphore memory;
+
+    /** Streams that send the same field share one place in the queue, so that a crowd does not starve the others. */
+    private final Map<StoredField, ReentrantLock> places = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
      * A piece in a transport's encoding.
@@ -39,8 +45,15 @@ public final class PieceLoader {
     }
 
     /** Reads and encodes a piece, which the caller must {@link #release} within a fraction of a second. */
-    EncodedPiece load(Supplier<EncodedPiece> reader, ClientWaiter client) throws ClosedChannelException {
-        return readInTurn(() -> reserve(reader.get()), client);
+    EncodedPiece load(StoredField field, Supplier<EncodedPiece> reader, ClientWaiter client)
+            throws ClosedChannelException {
+        var place = places.computeIfAbsent(field, _ -> new ReentrantLock(true));
+        place.lock();
+        try {
+            return readInTurn(() -> reserve(reader.get()), client);
+        } finally {
+            place.unlock();
+        }
     }
 
     private EncodedPiece reserve(EncodedPiece piece) {

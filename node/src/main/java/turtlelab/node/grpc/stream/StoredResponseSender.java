@@ -84,7 +84,7 @@ public final class StoredResponseSender {
     }
 
     private void sendFromPiece(Message envelope, int fieldBytes) throws ClosedChannelException {
-        var piece = loader.load(() -> readPiece(envelope, fieldBytes), client);
+        var piece = loader.load(field, () -> readPiece(envelope, fieldBytes), client);
         try {
             sendParts(piece.bytes(), piece.fieldBytes() == bytesLeft);
             if (offset == piece.bytes().size()) {
