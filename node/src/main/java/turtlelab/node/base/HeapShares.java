@@ -91,7 +91,7 @@ public final class HeapShares {
     /** The positions of the previous values in watch responses that are being sent from the store. */
     public static final long PREVIOUS_POSITIONS = part(2);
 
-    /** Each has a connection of its own.  */
+    /** Each has a connection of its own. */
     public static final long V2_WATCHES = part(8);
 
     /** Large v2 responses and events that wait for their clients. */

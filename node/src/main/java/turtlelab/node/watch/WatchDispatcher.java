@@ -267,7 +267,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         }
     }
 
-    /** Skips compacted revisions, after a snapshot install . */
+    /** Skips compacted revisions, after a snapshot install. */
     private void skipTo(long compacted) {
         for (var stream : List.copyOf(streams)) {
             for (var watch : List.copyOf(stream.watches.values())) {

@@ -99,7 +99,7 @@ final class LeaderReporter implements LockQueues.Listener {
         return Optional.empty();
     }
 
-    /** The leader's key, as one piece . */
+    /** The leader's key, as one piece. */
     private record StoredLeader(LeaderResponse envelope, int bytes, PinnedVersions versions, long position)
             implements StoredField {
         @Override
