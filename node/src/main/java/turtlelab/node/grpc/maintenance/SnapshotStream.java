@@ -11,6 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.api.SnapshotRequest;
 import turtlelab.api.SnapshotResponse;
+import turtlelab.node.base.HeapAccount;
+import turtlelab.node.base.HeapTotal;
 import turtlelab.node.base.ServerInfo;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.PacedStream;
@@ -32,21 +34,35 @@ public final class SnapshotStream extends PacedStream<SnapshotRequest, SnapshotR
     private static final int MAX_STREAMS = 16;
     private static final int PERMIT_WAIT_SECONDS = 5;
 
+    /** A stream holds a few chunks, and several copies of its current value, which is no larger than the file. */
+    private static final long MIN_STREAM_BYTES = 1 << 20;
+
+    private static final long MAX_STREAM_BYTES = 5 << 20;
+
     private final Replica replica;
     private final ServerInfo info;
     private final Semaphore permits;
+    private final HeapAccount memory;
 
-    private SnapshotStream(Replica replica, Semaphore permits, ResponseSink<SnapshotResponse> sink, ServerInfo info) {
+    private SnapshotStream(
+            Replica replica,
+            Semaphore permits,
+            HeapAccount memory,
+            ResponseSink<SnapshotResponse> sink,
+            ServerInfo info) {
         super(sink, "snapshot-stream", SnapshotRequest.getDefaultInstance());
         this.replica = replica;
         this.permits = permits;
+        this.memory = memory;
         this.info = info;
     }
 
     /** Limits concurrent streams, since each holds some chunks in memory. */
     public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica, ServerInfo info) {
         var permits = new Semaphore(MAX_STREAMS, true);
-        return (sink, _) -> new SnapshotStream(replica, permits, sink, info);
+        // The reserve is for one stream, so that a backup is always possible.
+        var memory = HeapTotal.OF_PROCESS.openAccount(Long.MAX_VALUE, MAX_STREAM_BYTES);
+        return (sink, _) -> new SnapshotStream(replica, permits, memory, sink, info);
     }
 
     @Override
@@ -56,9 +72,22 @@ public final class SnapshotStream extends PacedStream<SnapshotRequest, SnapshotR
             return;
         }
         try {
-            run();
+            runWithinBudget();
         } finally {
             permits.release();
+        }
+    }
+
+    private void runWithinBudget() {
+        long bytes = Math.min(MIN_STREAM_BYTES + 4 * replica.state().size().inUse(), MAX_STREAM_BYTES);
+        if (!memory.tryAcquire(bytes)) {
+            sink.fail(EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
+        try {
+            run();
+        } finally {
+            memory.release(bytes);
         }
     }
 
