@@ -8,15 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.RecordingClock;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.Drivers;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests restoring a new lab with etcd's tool, replaced by a script that records its arguments. */
@@ -40,7 +44,7 @@ class RestoreActionIT {
         var state = new LabFolder(folder.resolve(".lab"));
         var turtles = TestLabs.threeTurtles(TestNetwork.allocate()).withEngine(Engine.ETCD);
         var driver = Drivers.open("local", state.path());
-        lab = new LiveLab(turtles, state, driver, TestLabs.surroundings(folder));
+        lab = new LiveLab(turtles, state, driver, realShell());
         var tool = Files.writeString(folder.resolve("bin/etcdctl"), TOOL);
         Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
@@ -102,5 +106,12 @@ class RestoreActionIT {
     private void restore(String failsAt) throws Exception {
         var file = Files.writeString(folder.resolve("backup.db"), failsAt);
         new RestoreAction(lab, ProgressReporter.silent()).from(file, 0);
+    }
+
+    /** The host of a lab whose tools are scripts that really run. */
+    private LiveLab.HostContext realShell() {
+        var etcd = TestLabs.writeProgram(folder.resolve("bin/etcd"), "3.4.23");
+        return new LiveLab.HostContext(
+                new ProgramLocator(Optional.empty(), List.of(etcd.getParent())), new RecordingClock());
     }
 }
