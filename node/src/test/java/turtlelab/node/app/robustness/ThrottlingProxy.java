@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -70,7 +71,7 @@ final class ThrottlingProxy implements AutoCloseable {
         return bytesForwarded.get();
     }
 
-    /** How many connections were made. */
+    /** How many connections have carried data, except the periodic probes of the node's clock. */
     int connectionCount() {
         return connectionCount.get();
     }
@@ -90,7 +91,6 @@ final class ThrottlingProxy implements AutoCloseable {
             client.close();
             return;
         }
-        connectionCount.incrementAndGet();
         var inside = new Socket();
         through.add(client);
         try {
@@ -108,7 +108,11 @@ final class ThrottlingProxy implements AutoCloseable {
                 to) {
             var piece = new byte[CHUNK];
             var in = from.getInputStream();
-            for (int read; (read = in.read(piece)) >= 0; ) {
+            int read = in.read(piece);
+            if (read > 0 && !new String(piece, StandardCharsets.ISO_8859_1).startsWith("GET /raft/probing")) {
+                connectionCount.incrementAndGet();
+            }
+            for (; read >= 0; read = in.read(piece)) {
                 throttle(read);
                 to.getOutputStream().write(piece, 0, read);
             }
