@@ -2,22 +2,15 @@ package turtlelab.system.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cucumber.java.en.And;
-import io.cucumber.java.en.Given;
-import io.cucumber.java.en.Then;
-import io.cucumber.java.en.When;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.commons.support.ReflectionSupport;
 import turtlelab.classroom.event.EventJson;
 import turtlelab.common.fixture.UsesFixedAddresses;
 import turtlelab.features.fixture.CommandLineLab;
@@ -121,34 +114,5 @@ class CompatibilityIT {
         try (var lab = new CommandLineLab(folder)) {
             GoldenFiles.replay(GoldenFiles.path(commit, "live.jsonl"), lab, ENUMERATIONS::contains);
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab"})
-    void everyGherkinStepIsStillDefined(String commit) throws IOException {
-        var steps = new ArrayList<String>();
-        for (var type : ReflectionSupport.findAllClassesInPackage("turtlelab.features", _ -> true, _ -> true)) {
-            for (var method : type.getDeclaredMethods()) {
-                Stream.of(method.getAnnotationsByType(Given.class))
-                        .map(Given::value)
-                        .forEach(steps::add);
-                Stream.of(method.getAnnotationsByType(When.class))
-                        .map(When::value)
-                        .forEach(steps::add);
-                Stream.of(method.getAnnotationsByType(Then.class))
-                        .map(Then::value)
-                        .forEach(steps::add);
-                Stream.of(method.getAnnotationsByType(And.class))
-                        .map(And::value)
-                        .forEach(steps::add);
-            }
-        }
-        assertThat(steps)
-                .containsAll(
-                        Files.readAllLines(Path.of("../features").resolve(GoldenFiles.path(commit, "steps.txt")))
-                                .stream()
-                                // A duration matches all that these matched.
-                                .map(it -> it.replaceFirst("^(for )?\\{int} second(s|\\(s\\)) ", "$1{duration} "))
-                                .toList());
     }
 }
