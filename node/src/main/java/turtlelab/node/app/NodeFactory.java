@@ -181,7 +181,7 @@ record NodeFactory(
 
     AutoCloseable peerPort(PeerTransport transport, PeerRoutes routes) throws Exception {
         var streams = new ProtocolRoute(ProtocolMatcher.startsWith(PeerTransport.magic()), transport::accept);
-        var port = new PortConfig("peer", ListenAddresses.of(config.urls().listenPeer(), security.peer()), time);
+        var port = PortConfig.forPeers(ListenAddresses.of(config.urls().listenPeer(), security.peer()), time);
         return ConnectionMux.open(port, List.of(streams), routes::addTo);
     }
 

@@ -87,7 +87,10 @@ final class KvCalls {
     private RpcResult<RangeResponse> readRange(Operation.Range range, ResponseMemoryPool.Share share) {
         var kv = replica.state().kv();
         var left = new AtomicLong(range.range().isSingle() ? Long.MAX_VALUE : RangeParts.MAX_WHOLE_BYTES);
-        var whole = kv.range(range, bytes -> share.tryReserve(bytes) && left.addAndGet(-bytes) >= 0);
+        var whole = kv.range(range, bytes -> {
+            long heapBytes = Math.max(bytes, RangeParts.MIN_KEY_BYTES);
+            return share.tryReserve(heapBytes) && left.addAndGet(-heapBytes) >= 0;
+        });
         if (left.get() >= 0) {
             return reply(whole, result -> ranged((KvResult.Ranged) result));
         }

@@ -1,11 +1,12 @@
 package turtlelab.node.grpc;
 
+import com.google.common.collect.Iterators;
 import com.google.protobuf.CodedOutputStream;
 import java.util.Iterator;
 import java.util.concurrent.atomic.LongAdder;
+import turtlelab.api.KeyValue;
 import turtlelab.api.RangeResponse;
 import turtlelab.node.base.concurrent.TimeSlice;
-import turtlelab.node.state.mvcc.KeyValue;
 import turtlelab.node.state.mvcc.RangeScan;
 
 /**
@@ -18,10 +19,17 @@ public record RangeParts(RangeScan.Open scan) implements Iterable<RangeResponse>
 
     private static final int PART_BYTES = 256 << 10;
 
+    /** The objects of a key and of its message take this much, however short the key is. */
+    static final int MIN_KEY_BYTES = 256;
+
     @Override
     public Iterator<RangeResponse> iterator() {
+        return split(Iterators.transform(scan.iterator(), ResponseMapper::keyValue));
+    }
+
+    /** Groups keys into parts that take about the same memory. */
+    static Iterator<RangeResponse> split(Iterator<KeyValue> keys) {
         return new Iterator<>() {
-            private final Iterator<KeyValue> keys = scan.iterator();
 
             @Override
             public boolean hasNext() {
@@ -32,9 +40,9 @@ public record RangeParts(RangeScan.Open scan) implements Iterable<RangeResponse>
             public RangeResponse next() {
                 var part = RangeResponse.newBuilder();
                 for (long bytes = 0; bytes < PART_BYTES && hasNext(); ) {
-                    var kv = ResponseMapper.keyValue(keys.next());
+                    var kv = keys.next();
                     part.addKvs(kv);
-                    bytes += kv.getSerializedSize();
+                    bytes += Math.max(MIN_KEY_BYTES, kv.getSerializedSize());
                 }
                 return part.build();
             }

@@ -21,6 +21,7 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
 
     private final Rpc<RangeRequest, RangeResponse> range;
     private final Metadata headers;
+    private long reservedForCopies;
 
     private RangeStream(
             Rpc<RangeRequest, RangeResponse> range, ResponseSink<RangeStreamResponse> sink, Metadata headers) {
@@ -58,17 +59,35 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
         }
     }
 
-    private void sendAll(RangeResponse last, MemoryReservation reservation) throws ClosedChannelException {
+    private void sendAll(RangeResponse response, MemoryReservation reservation) throws ClosedChannelException {
         try (reservation) {
-            var parts = reservation.parts();
-            if (parts.isPresent()) {
-                for (var part : parts.get()) {
-                    send(RangeStreamResponse.newBuilder().setRangeResponse(part).build());
+            var parts = reservation
+                    .parts()
+                    .map(RangeParts::iterator)
+                    .orElseGet(() -> RangeParts.split(response.getKvsList().iterator()));
+            do {
+                // A part is read only when it can be sent, so a stalled client holds one.
+                awaitReady();
+                var part = parts.hasNext() ? parts.next() : RangeResponse.getDefaultInstance();
+                if (!parts.hasNext()) {
+                    part = response.toBuilder().clearKvs().mergeFrom(part).build();
                 }
-            }
-            send(RangeStreamResponse.newBuilder().setRangeResponse(last).build());
+                reserveCopies(part, reservation);
+                sink.send(
+                        RangeStreamResponse.newBuilder().setRangeResponse(part).build());
+            } while (parts.hasNext());
             awaitReady(); // the reservation covers the send buffer
             sink.end();
         }
+    }
+
+    /** The range's reservation covers a part itself, but not its JSON text. */
+    private void reserveCopies(RangeResponse part, MemoryReservation reservation) throws ClosedChannelException {
+        long needed = (sink.buffer().format().copies() - 1L) * part.getSerializedSize();
+        if (needed > reservedForCopies && !reservation.tryReserve(needed - reservedForCopies)) {
+            sink.fail(ResponseLimitLog.note("RangeStream", EtcdError.READS_CROWDED));
+            throw new ClosedChannelException();
+        }
+        reservedForCopies = Math.max(reservedForCopies, needed);
     }
 }

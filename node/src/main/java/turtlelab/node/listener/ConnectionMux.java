@@ -39,7 +39,7 @@ public final class ConnectionMux implements AutoCloseable {
     public static ConnectionMux open(PortConfig port, List<ProtocolRoute> routes, Consumer<JavalinConfig> http)
             throws Exception {
         try (var opening = new Closer()) {
-            var server = opening.add(JavalinServer.start(port.name(), http));
+            var server = opening.add(JavalinServer.start(port.name(), port.threads(), http));
             var all = new ArrayList<>(routes);
             all.add(new ProtocolRoute(new Http1Matcher(port.limits().bytes()), server::accept));
             var tlsAcceptor = opening.add(new TlsAcceptor(port, all));

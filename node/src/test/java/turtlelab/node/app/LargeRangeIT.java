@@ -9,9 +9,14 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -151,6 +156,33 @@ class LargeRangeIT {
 
         assertThat(json.path("kvs").size()).isEqualTo(30);
         assertThat(json.path("count").asInt()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void aWebSocketSendsItAsOneMessage() throws Exception {
+        var text = new StringBuilder();
+        var message = new CompletableFuture<String>();
+        var listener = new WebSocket.Listener() {
+            @Override
+            public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean isLast) {
+                text.append(part);
+                if (isLast) {
+                    message.complete(text.toString());
+                }
+                return WebSocket.Listener.super.onText(socket, part, isLast);
+            }
+        };
+        try (var client = HttpClient.newHttpClient()) {
+            var url = URI.create(address.clientUrl().replace("http", "ws") + "/v3/kv/range");
+            var socket = client.newWebSocketBuilder().buildAsync(url, listener).join();
+            socket.sendText("{\"key\":\"aw==\",\"range_end\":\"bA==\",\"limit\":10}", true)
+                    .join();
+            var json = Json.read(message.get(TestTimeouts.seconds(60), TimeUnit.SECONDS));
+            socket.abort();
+
+            assertThat(json.path("kvs").size()).isEqualTo(10);
+            assertThat(json.path("count").asInt()).isEqualTo(KEYS);
+        }
     }
 
     @Test

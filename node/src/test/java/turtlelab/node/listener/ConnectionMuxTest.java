@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.listener.http.RequestThreads;
 import turtlelab.node.tls.AcceptedConnection;
 
 class ConnectionMuxTest {
@@ -210,7 +211,7 @@ class ConnectionMuxTest {
     private ConnectionMux open(SnifferLimits limits) throws Exception {
         var address = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         return ConnectionMux.open(
-                new PortConfig("test", new ListenAddresses(address), limits, TimeSource.SYSTEM),
+                new PortConfig("test", new ListenAddresses(address), limits, RequestThreads.VIRTUAL, TimeSource.SYSTEM),
                 protocolRoutes(),
                 ConnectionMuxTest::routes);
     }

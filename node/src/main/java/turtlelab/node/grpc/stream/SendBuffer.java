@@ -16,7 +16,7 @@ public final class SendBuffer {
         this.format = format;
     }
 
-    ResponseFormat format() {
+    public ResponseFormat format() {
         return format;
     }
 

@@ -22,7 +22,6 @@ import java.util.concurrent.TimeoutException;
 import turtlelab.api.RangeResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.MemoryReservation;
-import turtlelab.node.grpc.RangeParts;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.RequestStats;
 import turtlelab.node.grpc.ResponseLimitLog;
@@ -151,12 +150,10 @@ public final class JsonGateway {
             case RpcResult.Ok<A>(var message, var reservation) -> {
                 try (reservation) {
                     var parts = reservation.parts();
-                    if (tryReserveForText(message, reservation)
-                            && reservation.tryReserve(
-                                    3 * parts.map(RangeParts::serializedSize).orElse(0L))) {
-                        var whole = message.toBuilder();
-                        parts.ifPresent(it -> it.forEach(whole::mergeFrom));
-                        responses.write(JsonResponse.of(whole.build()));
+                    if (parts.isPresent()) {
+                        JsonResponse.write((RangeResponse) message, parts.get(), responses);
+                    } else if (tryReserveForText(message, reservation)) {
+                        responses.write(JsonResponse.of(message));
                     } else {
                         var full = ResponseLimitLog.note("a JSON response", EtcdError.ANSWER_TOO_LARGE);
                         fail(responses, full.code(), full.text());

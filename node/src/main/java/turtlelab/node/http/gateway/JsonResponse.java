@@ -20,6 +20,7 @@ import turtlelab.api.RangeResponse;
 import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RangeParts;
+import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
 
 /** A serializer of gateway responses in etcd's format. */
 final class JsonResponse {
@@ -28,6 +29,7 @@ final class JsonResponse {
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
     private static final int WRITER_CHARS = 512;
+    private static final int FRAGMENT_BYTES = 32 << 10;
 
     private JsonResponse() {}
 
@@ -57,10 +59,7 @@ final class JsonResponse {
 
     /** Writes the response of a large range, one key at a time. */
     static void write(RangeResponse summary, RangeParts parts, OutputStream out) throws IOException {
-        var around = of(summary.toBuilder()
-                        .addKvs(KeyValue.getDefaultInstance())
-                        .build())
-                .split("\\{}", 2);
+        var around = splitAroundKeys(summary);
         out.write(around[0].getBytes(UTF_8));
         var separator = "";
         var slice = new TimeSlice();
@@ -73,6 +72,32 @@ final class JsonResponse {
             }
         }
         out.write(around[1].getBytes(UTF_8));
+    }
+
+    /** Writes the response of a large range as the fragments of one message. */
+    static void write(RangeResponse summary, RangeParts parts, JsonResponseWriter out)
+            throws IOException, InterruptedException {
+        var around = splitAroundKeys(summary);
+        out.writePart(around[0], false);
+        var separator = "";
+        var slice = new TimeSlice();
+        for (var part : parts) {
+            var text = ByteString.copyFromUtf8(separator).concat(encode(part.getKvsList()));
+            for (int from = 0; from < text.size(); from += FRAGMENT_BYTES) {
+                out.writePart(
+                        text.substring(from, Math.min(text.size(), from + FRAGMENT_BYTES))
+                                .toStringUtf8(),
+                        false);
+            }
+            slice.pauseIfExpired();
+            separator = ",";
+        }
+        out.writePart(around[1], true);
+    }
+
+    private static String[] splitAroundKeys(RangeResponse summary) {
+        return of(summary.toBuilder().addKvs(KeyValue.getDefaultInstance()).build())
+                .split("\\{}", 2);
     }
 
     /** One response of a stream. */

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.http.HttpFields;
@@ -118,7 +119,8 @@ final class HandoffConnector extends AbstractConnector {
 
         PrefixEndPoint(HandoffConnector connector, SocketChannel channel, ManagedSelector selector, SelectionKey key) {
             super(channel, selector, key, connector.getScheduler());
-            this.executor = VirtualThreads.getVirtualThreadsExecutor(connector.getExecutor());
+            this.executor = Objects.requireNonNullElse(
+                    VirtualThreads.getVirtualThreadsExecutor(connector.getExecutor()), connector.getExecutor());
             this.headerBudget = new HeaderBudget(connector.headerMemory);
             var accepted = (AcceptedConnection) key.attachment();
             this.prefix = accepted.prefix();

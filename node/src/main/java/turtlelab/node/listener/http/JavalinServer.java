@@ -14,7 +14,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.tls.AcceptedConnection;
 
-/** A Javalin server without banners or a listening socket, running requests on virtual threads. */
+/** A Javalin server without banners or a listening socket. */
 public final class JavalinServer implements AutoCloseable {
     private static final String REFERENCES_IN_LINE = "org.eclipse.jetty.util.referencesPerCacheLine";
     private static final int IDLE_MILLIS = 60_000;
@@ -27,10 +27,10 @@ public final class JavalinServer implements AutoCloseable {
     private final Javalin javalin;
     private @Nullable HandoffConnector connector;
 
-    private JavalinServer(String name, Consumer<JavalinConfig> routes) {
+    private JavalinServer(String name, RequestThreads threads, Consumer<JavalinConfig> routes) {
         this.name = name;
         this.javalin = Javalin.create(config -> {
-            configure(config);
+            configure(config, threads);
             routes.accept(config);
         });
     }
@@ -40,8 +40,8 @@ public final class JavalinServer implements AutoCloseable {
      *
      * @param name the thread name prefix
      */
-    public static JavalinServer start(String name, Consumer<JavalinConfig> routes) {
-        var server = new JavalinServer(name, routes);
+    public static JavalinServer start(String name, RequestThreads threads, Consumer<JavalinConfig> routes) {
+        var server = new JavalinServer(name, threads, routes);
         server.javalin.start();
         return server;
     }
@@ -57,7 +57,7 @@ public final class JavalinServer implements AutoCloseable {
         javalin.stop();
     }
 
-    private void configure(JavalinConfig config) {
+    private void configure(JavalinConfig config, RequestThreads kind) {
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
@@ -65,7 +65,9 @@ public final class JavalinServer implements AutoCloseable {
         config.http.compressionStrategy = CompressionStrategy.NONE;
         var threads = new QueuedThreadPool(THREADS, 2);
         threads.setName(name + "-http");
-        threads.setVirtualThreadsExecutor(VirtualThreads.getNamedVirtualThreadsExecutor(name + "-request-"));
+        if (kind == RequestThreads.VIRTUAL) {
+            threads.setVirtualThreadsExecutor(VirtualThreads.getNamedVirtualThreadsExecutor(name + "-request-"));
+        }
         config.jetty.threadPool = threads;
         config.jetty.modifyServer(server -> server.setErrorHandler(new PlainErrorHandler()));
         config.jetty.modifyServletContextHandler(context -> {

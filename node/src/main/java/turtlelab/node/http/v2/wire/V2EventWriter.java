@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
+import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.state.v2.V2Result;
 
@@ -25,6 +26,7 @@ public final class V2EventWriter implements AutoCloseable {
     private final ClientConnection connection;
     private final HttpOutput output;
     private final V2Result.Event event;
+    private final TimeSlice slice = new TimeSlice();
     private boolean hasMemory;
 
     /** Thrown if the budget is used up. Nothing has been written then. */
@@ -71,6 +73,7 @@ public final class V2EventWriter implements AutoCloseable {
         try {
             acquireMemory();
             writeChunk(part);
+            slice.pauseIfExpired();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
