@@ -1,7 +1,7 @@
 #!/bin/sh
 # dependencies.sh faults|java|jdk: installs from the distribution's repositories what is missing.
 #
-#   faults   nft, tc and the netem module, which network faults use
+#   faults   nft, tc and the netem module, which network faults use, and strace for etcd's disk faults
 #   java     a Java 25 runtime; prints its home
 #   jdk      a JDK 25; prints its home
 set -eu
@@ -60,6 +60,7 @@ case $1 in
     faults)
         has nft || require_package nftables nftables
         has tc || require_package iproute-tc iproute2
+        has strace || require_package strace strace
         install_netem
         ;;
     java) install_java java java-25-openjdk-headless openjdk-25-jre-headless ;;

@@ -1,6 +1,6 @@
 # Lets dnf install our RPMs on Debian: the capabilities that Debian's own packages provide.
 Name: debian-base
-Version: 12
+Version: 13
 Release: 1
 Summary: What the root has already
 License: Apache-2.0

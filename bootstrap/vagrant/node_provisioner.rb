@@ -34,7 +34,7 @@ module TurtleLab
     def install_fault_tools
       return if @guest.succeeds?("sh #{FOLDER}/dependencies.sh faults")
 
-      machine.ui.warn("Network faults need nft and tc: `vagrant provision` installs them " \
+      machine.ui.warn("Faults need nft, tc and strace: `vagrant provision` installs them " \
                       "once this machine reaches its package repositories.")
     end
 
