@@ -1,5 +1,7 @@
 # Runs labctl.cmd from PowerShell on a real Windows, after a build. It needs no machine.
 Set-StrictMode -Version Latest
+# A hosted runner sets Stop, under which PowerShell 5.1 ends at a program's first line on stderr.
+$ErrorActionPreference = 'Continue'
 $env:Path += ";$PSScriptRoot\..\labctl\bin"
 
 function Assert-Labctl([int] $Status, [string] $Text, [string[]] $Words) {

@@ -63,7 +63,7 @@ module TurtleLab
     end
 
     def host_has_labctl?
-      !HostShell.windows? || File.exist?(path(WINDOWS_JAR))
+      !HostShell.windows? || [WINDOWS_JAR, "labctl/lib/windows.jar"].any? { |jar| File.exist?(path(jar)) }
     end
 
     def report_advice
@@ -87,8 +87,8 @@ module TurtleLab
       guest.download("source/#{name}", path("#{name}.new"))
       File.rename(path("#{name}.new"), path(name))
     rescue Errno::EACCES
-      raise LabError, "#{name} cannot be replaced. Windows forbids that while labctl or its " \
-                      "fault daemon runs: end their java.exe, and repeat the command."
+      raise LabError, "#{name} cannot be replaced. Windows forbids that while labctl runs: " \
+                      "end `labctl view` and other commands, and repeat this one."
     end
 
     def current?

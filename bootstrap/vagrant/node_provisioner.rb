@@ -75,7 +75,8 @@ module TurtleLab
     end
 
     def windows_advice
-      return "On Windows, labctl is .\\labctl\\bin\\labctl." if BundleBuilder.new(@lab.root).host_has_labctl?
+      launcher = ENV.key?("MSYSTEM") ? "labctl/bin/labctl" : ".\\labctl\\bin\\labctl"
+      return "On Windows, labctl is #{launcher}." if BundleBuilder.new(@lab.root).host_has_labctl?
 
       "On Windows run `vagrant provision --provision-with start` instead."
     end

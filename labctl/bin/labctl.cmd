@@ -12,7 +12,9 @@ setlocal DisableDelayedExpansion
 
 call :find_root
 rem This jar is labctl together with the test runner. A machine builds it during `vagrant up`.
-set "turtle_jar=%turtle_root%\features\target\turtlelab-test.jar"
+rem The folder of `labctl init --driver vagrant` has it ready.
+set "turtle_jar=%turtle_root%\labctl\lib\windows.jar"
+if not exist "%turtle_jar%" set "turtle_jar=%turtle_root%\features\target\turtlelab-test.jar"
 if not exist "%turtle_jar%" goto no_jar
 
 set "turtle_cache=%LOCALAPPDATA%\turtlelab\jdk"
@@ -25,9 +27,8 @@ rem The console shows UTF-8 while labctl runs. chcp would consume labctl's stand
 set turtle_page=
 for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set turtle_page=%%p
 if defined turtle_page chcp 65001 <nul >nul
-"%turtle_java%" "@%turtle_root%\labctl\launcher\windows-flags" -cp "%turtle_jar%" turtlelab.labctl.cli.Labctl --arguments-from-cmd
-set turtle_status=%ERRORLEVEL%
-if defined turtle_page chcp %turtle_page% <nul >nul
+rem After Ctrl-C, cmd offers to skip the remaining lines, so the same line restores the code page.
+"%turtle_java%" "@%turtle_root%\labctl\launcher\windows-flags" -cp "%turtle_jar%" turtlelab.labctl.cli.Labctl --arguments-from-cmd & call set "turtle_status=%%ERRORLEVEL%%" & if defined turtle_page chcp %turtle_page% <nul >nul
 exit /b %turtle_status%
 
 rem Only in a subroutine does cmd know the folder of a file that was called in quotes from the PATH.

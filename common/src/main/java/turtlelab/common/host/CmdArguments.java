@@ -53,7 +53,7 @@ public final class CmdArguments {
 
     private static IllegalArgumentException changedByCmd() {
         return new IllegalArgumentException("nothing was done, because cmd has changed an argument with & | < > ^ or %:"
-                + " put it in double quotes, or pass the value on standard input");
+                + " put it in double quotes, or use Git Bash; cmd can also read the value with < FILE");
     }
 
     static List<String> split(String line) {
@@ -122,6 +122,6 @@ public final class CmdArguments {
     private static IllegalArgumentException lostQuote() {
         return new IllegalArgumentException(
                 "nothing was done, because Windows would drop a double quote from an argument:"
-                        + " write it as \\\", or pass the value on standard input");
+                        + " write it as \\\", or use Git Bash; cmd can also read the value with < FILE");
     }
 }

@@ -14,7 +14,9 @@ import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -58,14 +60,29 @@ public final class HostFiles {
             return;
         }
         var view = Files.getFileAttributeView(path, AclFileAttributeView.class);
-        var entry = AclEntry.newBuilder()
-                .setType(AclEntryType.ALLOW)
-                .setPrincipal(view.getOwner())
-                .setPermissions(AclEntryPermission.values());
+        var entry = AclEntry.newBuilder().setType(AclEntryType.ALLOW).setPermissions(AclEntryPermission.values());
+
         if (Files.isDirectory(path)) {
             entry.setFlags(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT);
         }
-        view.setAcl(List.of(entry.build()));
+        var entries = new ArrayList<AclEntry>();
+        for (var principal : ownerAndUser(path)) {
+            entries.add(entry.setPrincipal(principal).build());
+        }
+        view.setAcl(entries);
+    }
+
+    /** The files of an elevated terminal belong to the group Administrators, which a normal terminal lacks. */
+    private static Set<UserPrincipal> ownerAndUser(Path path) throws IOException {
+        var owner = Files.getOwner(path);
+        try {
+            var user = path.getFileSystem()
+                    .getUserPrincipalLookupService()
+                    .lookupPrincipalByName(System.getProperty("user.name"));
+            return Set.copyOf(List.of(owner, user));
+        } catch (IOException _) { // such as a domain account, away from its network
+            return Set.of(owner);
+        }
     }
 
     /** Lets all users read the file. On Windows it keeps the access rules of its folder. */

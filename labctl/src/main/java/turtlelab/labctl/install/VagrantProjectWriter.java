@@ -23,6 +23,14 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
 
     private static final String BUNDLE = "turtlelab.tar.gz";
     private static final List<String> COPIED = List.of("Vagrantfile", "bootstrap");
+    private static final String LABCTL = "labctl";
+    private static final List<String> WINDOWS_LAUNCHER = List.of(
+            "bin/labctl.cmd",
+            "bin/find-java",
+            "launcher/command-name",
+            "launcher/download-jdk.ps1",
+            "launcher/jdk-release",
+            "launcher/windows-flags");
     private static final LocalShell SHELL = new LocalShell(Duration.ofMinutes(10));
 
     /**
@@ -31,7 +39,7 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
      * @throws LabException when one of the files exists already, or a program is missing
      */
     public void write(Path folder) throws InterruptedException {
-        var files = Stream.concat(COPIED.stream(), Stream.of(BUNDLE))
+        var files = Stream.concat(COPIED.stream(), Stream.of(BUNDLE, LABCTL))
                 .map(folder::resolve)
                 .toList();
         for (var file : files) {
@@ -44,6 +52,8 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
             var checkout = programLocator.project();
             var source = checkout.isPresent() ? build(checkout.get(), folder) : pack(folder);
             COPIED.forEach(name -> copy(source.resolve(name), folder));
+            var jar = checkout.isPresent() ? buildTestRunner(checkout.get()) : findInstalledJar(source);
+            writeWindowsLabctl(source.resolve(LABCTL), jar, folder.resolve(LABCTL));
         } catch (LabException | InterruptedException e) {
             files.forEach(FileTree::remove);
             throw e;
@@ -52,11 +62,7 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
 
     /** Copies the checkout's bundle, and returns the folder of its Vagrantfile. */
     private Path build(Path checkout, Path folder) throws InterruptedException {
-        var build = ShellCommand.of(checkout.resolve("packaging/bundle").toString());
-        int exit = SHELL.follow(build, progress);
-        if (exit != 0) {
-            throw new CommandFailedException(build, new ShellOutput(exit, "", ""));
-        }
+        run(ShellCommand.of(checkout.resolve("packaging/bundle").toString()));
         copy(checkout.resolve("packaging/target/bundle").resolve(BUNDLE), folder);
         return checkout;
     }
@@ -73,8 +79,34 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
         return labctl.resolve("share");
     }
 
-    private static void copy(Path from, Path folder) {
-        SHELL.expect(ShellCommand.of(
-                "cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
+    private Path buildTestRunner(Path checkout) throws InterruptedException {
+        run(ShellCommand.of(checkout.resolve("labctl/launcher/build").toString(), "features"));
+        return checkout.resolve("features/target/turtlelab-test.jar");
+    }
+
+    /** The test runner's jar contains labctl, but its package is optional. */
+    private static Path findInstalledJar(Path share) {
+        var runner = share.resolve("../../turtlelab-test/lib/turtlelab-test.jar");
+        return Files.exists(runner) ? runner : share.resolveSibling("lib/labctl.jar");
+    }
+
+    /** Windows has no package, so the folder brings labctl for cmd, PowerShell and Git Bash. */
+    private static void writeWindowsLabctl(Path source, Path jar, Path target) {
+        SHELL.expect(ShellCommand.of("mkdir", "-p", target + "/bin", target + "/launcher", target + "/lib"));
+        WINDOWS_LAUNCHER.forEach(name -> copy(source.resolve(name), target.resolve(name)));
+        copy(source.resolve("launcher/git-bash"), target.resolve("bin/labctl"));
+        copy(jar, target.resolve("lib/windows.jar"));
+    }
+
+    private void run(ShellCommand build) throws InterruptedException {
+        int exit = SHELL.follow(build, progress);
+        if (exit != 0) {
+            throw new CommandFailedException(build, new ShellOutput(exit, "", ""));
+        }
+    }
+
+    private static void copy(Path from, Path to) {
+        SHELL.expect(
+                ShellCommand.of("cp", "-R", from.toString(), to.toAbsolutePath().toString()));
     }
 }

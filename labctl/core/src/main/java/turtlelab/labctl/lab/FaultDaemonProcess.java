@@ -1,5 +1,6 @@
 package turtlelab.labctl.lab;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -7,12 +8,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
+import turtlelab.common.host.HostSystem;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
 import turtlelab.common.labcontrol.LabSocket;
@@ -167,7 +170,22 @@ public final class FaultDaemonProcess {
         if (pace() != ClockSpeed.FULL && !isRunning()) {
             clock().set(ClockSpeed.FULL, Duration.ZERO);
         }
-        daemon().launch(List.of(), ChildJvm.command(MAIN, List.of()));
+        daemon().launch(List.of(), ChildJvm.command(MAIN, List.of()), this::useCopyOfJar);
+    }
+
+    /** Windows cannot replace a jar that is in use, and the daemon runs until the lab ends. */
+    private void useCopyOfJar(ProcessBuilder daemon) {
+        var classPath = daemon.environment().getOrDefault("CLASSPATH", "");
+        if (!HostSystem.isWindows() || !classPath.endsWith(".jar") || classPath.contains(File.pathSeparator)) {
+            return;
+        }
+        try {
+            var copy =
+                    Files.copy(Path.of(classPath), path().resolve("daemon.jar"), StandardCopyOption.REPLACE_EXISTING);
+            daemon.environment().put("CLASSPATH", copy.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Starts the daemon of a new lab, whose pauses last until time is resumed. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.common.base.DebugLog;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.host.HostSystem;
@@ -60,7 +61,8 @@ public final class LocalShell implements Shell {
     private static ShellOutput stream(ShellCommand command, ProcessBuilder builder, Consumer<String> line)
             throws InterruptedException {
         var process = start(command, builder.redirectInput(HostSystem.emptyInput()));
-        try {
+        // On Windows the child has a hidden console of its own, which Ctrl-C does not reach.
+        try (var _ = HostSystem.isWindows() ? new ShutdownHook(() -> destroyTree(process)) : null) {
             var reader = new ProcessOutputReader(command, process);
             var out = reader.lines(process.getInputStream(), line);
             var err = reader.readAll(process.getErrorStream());
@@ -69,6 +71,12 @@ public final class LocalShell implements Shell {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private static void destroyTree(Process process) {
+        var descendants = process.descendants().toList();
+        process.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
     }
 
     @Override
