@@ -33,7 +33,7 @@ Vagrant.configure("2") do |config|
       # CentOS Stream 10 has no ifcfg files, which Vagrant would write: provision.sh does it.
       machine.vm.network :private_network,
         ip: node["vm"], netmask: "255.255.255.0", auto_config: false,
-        virtualbox__intnet: lab.host_only? ? false : lab.network_name,
+        virtualbox__intnet: lab.host_only? ? false : lab.internal_network,
         libvirt__network_name: lab.network_name, libvirt__forward_mode: "none",
         libvirt__dhcp_enabled: false
 
@@ -43,7 +43,7 @@ Vagrant.configure("2") do |config|
         virtualbox.linked_clone = true
         virtualbox.check_guest_additions = false
         # The host cannot join an internal network. These rules lead to the guest's NAT address.
-        %w[client peer].each do |port|
+        %w[client peer ssh].each do |port|
           override.vm.network :forwarded_port, auto_correct: true, **lab.forwarding(node, port)
         end
       end
@@ -89,13 +89,6 @@ Vagrant.configure("2") do |config|
       done = TurtleLab::MachineRecord.provisioned?(lab.root, node["name"])
       machine.vm.provision "node", type: :turtle_node, run: done ? "once" : "always"
       machine.vm.provision "start", type: :turtle_start, run: "never"
-      machine.trigger.after :up, :reload, :resume do |trigger|
-        trigger.name = "record how labctl reaches the machine"
-        trigger.ruby do |_, vm|
-          TurtleLab::MachineRecord.new(vm).write_access(lab)
-          lab.remember_variables
-        end
-      end
     end
   end
 end

@@ -175,6 +175,7 @@ remove_turtled() {
 
 uninstall() {
     close_ports
+    rm -f /etc/motd.d/turtlelab
     if [ -d /usr/lib/turtlelab-test ]; then remove turtlelab-test; fi
     remove labctl
     remove turtled

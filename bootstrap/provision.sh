@@ -151,6 +151,21 @@ runs() {
     said=$(turtled --version 2>&1) || fail "turtled does not run on this machine: $said"
 }
 
+# The login message. labctl prints it too, when it is asked for a lab in this machine.
+describe_the_machine() {
+    mkdir -p /etc/motd.d
+    replace /etc/motd.d/turtlelab <<TEXT
+This is $name at $address, one node of a Turtle Lab.
+  its unit:      sudo systemctl status $engine
+  its settings:  $conf
+  its journal:   sudo journalctl -u $engine
+  its keys:      etcdctl get --prefix ''
+Run labctl on the host, in the lab's folder: start, status, logs, doctor,
+fault, view and the lessons work only there. \`exit\` takes you back.
+TEXT
+}
+
+describe_the_machine
 name_the_nodes
 take_the_address
 open_ports
@@ -160,4 +175,10 @@ if [ ! -e "$stamp" ]; then
     systemctl disable --quiet "$engine.service"
     echo "$engine" | replace "$stamp"
 fi
-echo "provision.sh: this is $name at $address; $engine waits for \`labctl start\`"
+sync -f "$stamp" # a machine that is powered off now must still be provisioned
+if systemctl is-active --quiet "$engine"; then
+    next="runs, and takes new programs at \`labctl restart\`"
+else
+    next="waits for \`labctl start\`"
+fi
+echo "provision.sh: this is $name at $address; $engine $next"

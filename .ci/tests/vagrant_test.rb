@@ -163,6 +163,41 @@ class VagrantfileTest < Minitest::Test
     assert_includes(box(:libvirt).problem, "sha256")
   end
 
+  def create_other_lab(provider, variables = {})
+    write("other/.vagrant/machines/turtle1/#{provider}/id", "1")
+    write("other/.vagrant/turtlelab.json", variables.to_json)
+    write("home/data/machine-index/index", { machines: { a: { vagrantfile_path: "#{@root}/other" } } }.to_json)
+    TurtleLab::LabConfig.new("#{@root}/other")
+  end
+
+  def test_a_new_lab_gets_its_own_network_and_ports_and_an_old_one_keeps_its
+    old = create_other_lab("virtualbox")
+    assert_equal("turtlelab", old.internal_network)
+    refute_equal("turtlelab", lab.internal_network)
+    assert_equal([23_792, 23_812], [old, lab].map { |it| it.forwarding(it.nodes.first, "client")[:host] })
+    assert_empty(overlaps(:libvirt, {}))
+  end
+
+  def test_a_network_that_the_host_joins_is_refused_to_a_second_lab
+    create_other_lab("virtualbox", LAB_NET: "192.168.56")
+    ENV["LAB_NET"] = "192.168.56"
+    %i[virtualbox libvirt].each do |provider|
+      error = assert_raises(TurtleLab::LabError) { overlaps(provider, {}) }
+      assert_match(%r{/other already has .*LAB_NET=192.168.57}, error.message)
+    end
+  end
+
+  def test_a_lab_ends_only_after_it_had_machines_and_leaves_what_is_not_its_own
+    write(".lab/lab.json", '{"driver": "vagrant", "nodes": 5}')
+    %w[.lab/kept/relay .lab/turtle5.log .lab/mine.log .lab-lessons/progress].each { |name| write(name, "") }
+    write(".lab/warden.d/pid", "#{Process.pid} (reused)")
+    lab.remember_variables
+    assert_equal(5, TurtleLab::LabConfig.load(@root).nodes.size)
+    write(".vagrant/turtlelab.json", "{}")
+    assert_output("", /has ended/) { assert_equal(3, TurtleLab::LabConfig.load(@root).nodes.size) }
+    assert_equal(%w[.lab-lessons/progress .lab/mine.log], Dir.glob(".{lab*,vagrant}/*", base: @root).sort)
+  end
+
   def test_variables_are_remembered_while_machines_exist
     ENV["TURTLES"] = "5"
     lab.remember_variables

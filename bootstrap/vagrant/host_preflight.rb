@@ -15,6 +15,7 @@ module TurtleLab
     end
 
     def run
+      check_not_ended
       check_no_other_lab
       check_line_ends
       check_variables
@@ -23,15 +24,21 @@ module TurtleLab
 
       check_host
       check_box
-      if @lab.recorded?
-        print_once(:info, "Using the lab in .lab/lab.json; lab.yaml counts after `labctl down`.")
-      end
+      print_once(:info, "Using the lab in .lab/lab.json; lab.yaml describes only a new lab.") if @lab.recorded?
       bundle = BundleBuilder.new(@lab.root)
       bundle.build_on_host(@machine.ui) unless @box.image? || bundle.built_in_guest?
       @lab.remember_variables
     end
 
     private
+
+    # The machines of this command were defined by the old lab.
+    def check_not_ended
+      return unless @lab.ended?
+
+      raise LabError, "All machines were deleted without Vagrant, so their lab has ended. " \
+                      "Run `vagrant up` again for a new one."
+    end
 
     def check_no_other_lab
       return if @lab.recorded_driver.nil? || @lab.recorded?

@@ -1,6 +1,7 @@
 require "fileutils"
 require "json"
 require "resolv"
+require "securerandom"
 require "yaml"
 
 module TurtleLab
@@ -12,14 +13,28 @@ module TurtleLab
     VARIABLES_FILE = ".vagrant/turtlelab.json".freeze
     FIXED_VARIABLES = %w[TURTLES LAB_NET].freeze
     CHANGEABLE_VARIABLES = %w[LAB_BOX LAB_MEMORY LAB_ACCELERATION].freeze
+    # The internal network of a lab that this command creates.
+    NEW_NETWORK = "turtlelab-#{SecureRandom.hex(4)}".freeze
+    SSH_PORTS = 21_790
     LOCK = Mutex.new
 
     attr_reader :root, :nodes, :memory
 
+    # Ends a lab whose machines were deleted without Vagrant, so that the next one begins afresh.
     def self.load(root)
-      new(root.to_s)
+      MachineRecord.forget_deleted(root.to_s)
+      lab = new(root.to_s)
+      return lab unless lab.ended?
+
+      LabRemover.new(lab.root).run { |text| $stderr.puts text } # Vagrant silences `warn`
+      abort "Run `vagrant up` and `labctl start` for a new lab." if lab.recorded? && ENV.key?("TURTLE_NEEDS_RECORD")
+      new(lab.root)
     rescue LabError => e
       abort e.message
+    end
+
+    def self.remembered?(root)
+      MachineRecord.id_files(root).any? && File.exist?(File.join(root, VARIABLES_FILE))
     end
 
     def initialize(root)
@@ -66,9 +81,14 @@ module TurtleLab
       !provider.nil?
     end
 
+    # Whether it had machines and has lost them all. labctl records a lab before it has any.
+    def ended?
+      !machines? && File.exist?(File.join(root, VARIABLES_FILE)) && !read(VARIABLES_FILE).key?("creating")
+    end
+
     # The provider of the existing machines.
     def provider
-      Dir.glob(".vagrant/machines/*/*/id", base: root).first&.split("/")&.at(-2)
+      MachineRecord.id_files(root).first&.split("/")&.at(-2)
     end
 
     # The variables of the environment that contradict the lab which exists already.
@@ -80,8 +100,10 @@ module TurtleLab
     def remember_variables
       file = File.join(root, VARIABLES_FILE)
       FileUtils.mkdir_p(File.dirname(file))
+      values = @variables.reject { |name, _| name == "creating" }.merge("prefix" => prefix)
+      values["TURTLES"] ||= nodes.size.to_s unless recorded? # an edit of lab.yaml must not hide machines
       LOCK.synchronize do
-        File.write("#{file}.new", JSON.generate(@variables))
+        File.write("#{file}.new", JSON.generate(machines? ? values : values.merge("creating" => "yes")))
         File.rename("#{file}.new", file)
       end
     end
@@ -95,6 +117,15 @@ module TurtleLab
       prefix == NETWORK ? "turtlelab" : "turtlelab-#{prefix.tr(".", "-")}"
     end
 
+    # VirtualBox's internal networks are separate if their names differ. Labs of earlier releases have none stored.
+    def internal_network
+      @variables.fetch("network", network_name)
+    end
+
+    def port_offset
+      @variables["port_offset"].to_i
+    end
+
     # VirtualBox allows host-only networks in this range alone.
     def host_only?
       prefix.match?(/\A192\.168\.(5[6-9]|6[0-3])\z/)
@@ -105,9 +136,12 @@ module TurtleLab
     end
 
     # The host's port for clients is ten times the guest's (50000 where that is too high) plus the
-    # last number of the node's address. The one for peers is 1000 below it.
+    # last number of the node's address. The one for peers is 1000 below it. SSH has a port for each
+    # node too, since Vagrant gives its default to whichever machine boots first.
     def forwarding(node, kind)
-      number = node["vm"].split(".").last.to_i
+      number = node["vm"].split(".").last.to_i + port_offset
+      return { id: kind, guest: 22, host_ip: "127.0.0.1", host: SSH_PORTS + number } if kind == "ssh"
+
       host = (port("client") * 10) + number
       host = 50_000 + number if host > 65_535
       host -= 1000 if kind == "peer"
@@ -135,11 +169,12 @@ module TurtleLab
 
     def variables
       given = ENV.to_h.slice(*CHANGEABLE_VARIABLES)
-      if machines? && File.exist?(File.join(root, VARIABLES_FILE))
-        read(VARIABLES_FILE).merge(given)
-      else
-        recorded? ? given : ENV.to_h.slice(*FIXED_VARIABLES).merge(given)
-      end
+      return read(VARIABLES_FILE).merge(given) if self.class.remembered?(root)
+
+      given.update(ENV.to_h.slice(*FIXED_VARIABLES)) unless recorded?
+      return given if machines?
+
+      given.merge("network" => NEW_NETWORK, "port_offset" => LabIndex.new(root).free_port_offset.to_s)
     end
 
     def listed_nodes

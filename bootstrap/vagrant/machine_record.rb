@@ -4,6 +4,24 @@ require "json"
 module TurtleLab
   # The files that we keep in Vagrant's folder of a machine. Vagrant removes them with the machine.
   class MachineRecord
+    def self.id_files(root)
+      Dir.glob(".vagrant/machines/*/*/id", base: root).map { |name| File.join(root, name) }
+    end
+
+    # Vagrant notices a deleted machine only after the Vagrantfile has defined the lab. VirtualBox can be asked
+    # earlier; for other providers, see HostPreflight.
+    def self.forget_deleted(root)
+      files = id_files(root).grep(%r{/virtualbox/id\z})
+      # VirtualBox shows each user only their own machines, also under sudo.
+      creators = files.map { |file| File.read(File.join(File.dirname(file), "creator_uid")).strip }
+      return unless creators.uniq == [Process.uid.to_s]
+
+      virtualbox = VagrantPlugins::ProviderVirtualBox::Driver::Meta.new
+      FileUtils.rm_f(files) if files.none? { |file| virtualbox.vm_exists?(File.read(file).strip) }
+    rescue Vagrant::Errors::VagrantError, Errno::ENOENT
+      nil # without proof, the machines count as existing
+    end
+
     def self.provisioned?(root, name)
       Dir.glob(".vagrant/machines/#{name}/*/provisioned", base: root).any?
     end
@@ -31,13 +49,33 @@ module TurtleLab
     # labctl would have to run `vagrant ssh-config` and `vagrant port`, which take seconds.
     def write_access(lab)
       ssh = @machine.ssh_info or return
-      @machine.data_dir.join("ssh-config").write(ssh_config(ssh))
-      return if @machine.provider_name == :libvirt
+      replace("endpoints.json", JSON.generate(endpoints(lab))) unless @machine.provider_name == :libvirt
+      replace("ssh-config", ssh_config(ssh))
+      FileUtils.rm_f(@machine.data_dir.join("ssh-config.refused"))
+    end
 
-      @machine.data_dir.join("endpoints.json").write(JSON.generate(endpoints(lab)))
+    # Without the file, labctl knows that the machine is off and does not call it.
+    def forget_access
+      FileUtils.rm_f(%w[ssh-config ssh-config.refused].map { |name| @machine.data_dir.join(name) })
+      socket = @machine.env.root_path.join(".lab", "ssh-#{@machine.name}")
+      return unless socket.socket?
+
+      # labctl's shared connection would hang until its keepalives time out.
+      system("ssh", "-F", File::NULL, "-S", socket.basename.to_s, "-O", "exit", @machine.name.to_s,
+             chdir: socket.dirname, err: File::NULL)
     end
 
     private
+
+    # The fault daemon may read the file at any moment, and must not take a part of it for a halt. Windows
+    # cannot replace a file that is open.
+    def replace(name, text)
+      file = @machine.data_dir.join(name)
+      File.write("#{file}.new", text)
+      File.rename("#{file}.new", file)
+    rescue Errno::EACCES
+      file.write(text)
+    end
 
     def ssh_config(ssh)
       keys = Array(ssh[:private_key_path]).map do |key|

@@ -41,6 +41,7 @@ module TurtleLab
         raise LabError, "#{@provider} itself uses #{@lab.prefix}.0/24 in each machine. #{fix}"
       end
 
+      check_other_labs
       other = overlapping(@lab.prefix).find { |interface| !provider_owns?(interface) } or return
       overlap = "The lab's network #{@lab.prefix}.0/24 overlaps this host's #{other.name} " \
                 "(#{other.address}/#{other.network.prefix})"
@@ -50,6 +51,20 @@ module TurtleLab
     end
 
     private
+
+    # Two labs on one network would have the same addresses and member IDs, and mix their data.
+    def check_other_labs
+      other = joined_labs.find { |lab| lab.prefix == @lab.prefix }
+      return unless other && joined_by_host?
+
+      raise LabError, "The lab in #{other.root} already has the network #{@lab.prefix}.0/24, and " \
+                      "#{@provider} cannot keep two labs apart on it. #{fix}"
+    end
+
+    # Also the halted ones, whose networks the host does not show.
+    def joined_labs
+      @joined_labs ||= LabIndex.new(@lab.root).others.select { |lab| lab.provider != "virtualbox" || lab.host_only? }
+    end
 
     def joined_by_host?
       @provider != :virtualbox || @lab.host_only?
@@ -71,7 +86,7 @@ module TurtleLab
     end
 
     def fix
-      free = CANDIDATES.find { |prefix| overlapping(prefix).empty? } || "172.30.0"
+      free = (CANDIDATES - joined_labs.map(&:prefix)).find { |prefix| overlapping(prefix).empty? } || "172.30.0"
       first = @lab.recorded? || @lab.machines? ? "`labctl down` and then " : ""
       "Choose another network: #{first}`#{HostShell.with_variable("LAB_NET", free)}`."
     end

@@ -1,5 +1,7 @@
 require_relative "lab_error"
 require_relative "lab_config"
+require_relative "lab_index"
+require_relative "lab_remover"
 require_relative "box"
 require_relative "box_preflight"
 require_relative "box_selector"
@@ -8,6 +10,7 @@ require_relative "guest_shell"
 require_relative "host_preflight"
 require_relative "host_shell"
 require_relative "machine_record"
+require_relative "machine_tracker"
 require_relative "network_preflight"
 require_relative "node_provisioner"
 require_relative "provider_preflight"
@@ -22,5 +25,8 @@ module TurtleLab
     provisioner(:turtle_node) { NodeProvisioner }
     provisioner(:turtle_start) { StartProvisioner }
     action_hook(:turtle_up_failure, :machine_action_up) { |hook| hook.prepend(UpFailureReporter) }
+    MachineTracker::ACTIONS.each do |action|
+      action_hook(:"turtle_track_#{action}", :"machine_action_#{action}") { |hook| hook.prepend(MachineTracker) }
+    end
   end
 end

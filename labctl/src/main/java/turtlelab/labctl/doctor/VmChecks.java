@@ -43,11 +43,17 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
         findings.add(memory());
         findings.add(image());
         var address = lab.spec().nodes().getFirst().vm();
-        findings.addAll(new VmNetworkChecks(chosenProvider(), address, root).check(host));
+        findings.addAll(new VmNetworkChecks(chosenProvider(), address, root)
+                .check(host, machines().findOthers(vagrantHome())));
         if (lab.driver().hasExternalNodes()) {
             lab.spec().nodes().forEach(node -> faultTools(node).ifPresent(findings::add));
         }
         return findings;
+    }
+
+    private Path vagrantHome() {
+        var home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
+        return Path.of(environment.getOrDefault("VAGRANT_HOME", home + "/.vagrant.d"));
     }
 
     private boolean has(String program) {

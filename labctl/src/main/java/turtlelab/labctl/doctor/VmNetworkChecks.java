@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /**
@@ -18,8 +20,8 @@ record VmNetworkChecks(String provider, String address, Path root) {
     /** The addresses that VirtualBox allows for host-only networks by default. */
     private static final Pattern HOST_ONLY = Pattern.compile("192\\.168\\.(5[6-9]|6[0-3])\\..*");
 
-    List<Diagnostic> check(List<HostAddress> host) {
-        var overlap = checkOverlap(host);
+    List<Diagnostic> check(List<HostAddress> host, List<VagrantFolder> otherLabs) {
+        var overlap = checkOtherLabs(otherLabs).orElseGet(() -> checkOverlap(host));
         if (!provider.equals(VagrantBox.VIRTUALBOX)) {
             return List.of(overlap);
         }
@@ -39,6 +41,19 @@ record VmNetworkChecks(String provider, String address, Path root) {
     private boolean isJoinedByHost() {
         return !provider.equals(VagrantBox.VIRTUALBOX)
                 || HOST_ONLY.matcher(address).matches();
+    }
+
+    private Optional<Diagnostic> checkOtherLabs(List<VagrantFolder> labs) {
+        for (var lab : labs) {
+            var other =
+                    new VmNetworkChecks(lab.provider().orElse(""), lab.network().orElse("") + ".", root);
+            if (isJoinedByHost() && other.isJoinedByHost() && other.prefix().equals(prefix())) {
+                return Optional.of(Diagnostic.problem(
+                        "network %s0/24: already in use by the lab in %s".formatted(prefix(), lab.project()),
+                        "choose another with LAB_NET; `vagrant up` names a free one"));
+            }
+        }
+        return Optional.empty();
     }
 
     private Diagnostic checkOverlap(List<HostAddress> host) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
@@ -113,5 +115,40 @@ class VagrantAdoptionTest {
     void emulatedMachinesGetALongerElectionTimeout() {
         LabctlRun.labctl(folder, driver, Map.of("LAB_ACCELERATION", "none"), "status");
         assertThat(state().recorded().orElseThrow().settings()).hasToString("election-timeout=5000");
+    }
+
+    @Test
+    void aLabEndsWhenAnEarlierVagrantfileHasDestroyedItsMachines() throws Exception {
+        labctl("status");
+        FileTree.remove(folder.resolve(".vagrant/machines"));
+        driver.findsNodes = false;
+
+        assertThat(labctl("status").err()).contains("no lab exists");
+        assertThat(folder.resolve(".vagrant/turtlelab.json")).doesNotExist();
+    }
+
+    @Test
+    void aLabThatWaitsForItsFirstMachineStays() throws Exception {
+        labctl("status");
+        FileTree.remove(folder.resolve(".vagrant/machines"));
+        Files.writeString(folder.resolve(".vagrant/turtlelab.json"), "{\"creating\":\"yes\"}");
+        driver.findsNodes = false;
+        labctl("status");
+
+        assertThat(state().isRecorded()).isTrue();
+    }
+
+    @Test
+    void insideAMachineLabctlDescribesTheNodeAndCreatesNothing() throws Exception {
+        FileTree.remove(folder.resolve(".vagrant"));
+        Files.delete(folder.resolve("lab.yaml"));
+        for (var command : List.of("start", "status", "logs", "doctor", "up", "down")) {
+            var run = LabctlRun.labctl(folder, driver, Map.of("TURTLE_MACHINE_NOTE", "This is turtle1"), command);
+            assertThat(run.err())
+                    .as(command)
+                    .contains("on the host", "This is turtle1")
+                    .doesNotContain("labctl up");
+        }
+        assertThat(driver.acts).isEmpty();
     }
 }

@@ -260,4 +260,15 @@ class VmChecksIT {
         program("VBoxManage"); // which has no image, and so takes the box
         onlyProblem(problems(), "centos/stream10 needs", "stream9");
     }
+
+    @Test
+    void theNetworkOfAnotherFolderIsNotFree() throws Exception {
+        write("other/.vagrant/machines/turtle1/libvirt/id", "1");
+        write("other/.vagrant/turtlelab.json", "{}");
+        write("data/machine-index/index", "{\"machines\":{\"1\":{\"vagrantfile_path\":\"%s/other\"}}}".formatted(root));
+        environment.put("VAGRANT_HOME", root.toString());
+
+        onlyProblem(problems(), "in use by the lab in", "LAB_NET");
+        assertThat(problems("centos/stream10", "10.0.7")).isEmpty();
+    }
 }

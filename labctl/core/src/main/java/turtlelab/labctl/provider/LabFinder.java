@@ -36,8 +36,46 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     /** The existing lab; throws a {@link LabException} if there is none. */
     public LiveLab existing() {
-        return find().orElseThrow(() ->
-                LabException.invalid(NO_LAB.formatted(location.folder().path().getParent()) + seatHint()));
+        var lab = find();
+        if (lab.isEmpty()) {
+            requireHost();
+            throw LabException.invalid(NO_LAB.formatted(location.folder().path().getParent()) + seatHint());
+        }
+        return lab.get();
+    }
+
+    /** Refuses the default lab inside a node's machine, where the user means the lab that the machine belongs to. */
+    public void requireHost() {
+        var note = session.environment().get("TURTLE_MACHINE_NOTE");
+        if (note != null
+                && !location.hasFile()
+                && driver.isEmpty()
+                && session.seat().isEmpty()) {
+            throw LabException.invalid("this command belongs on the host.%n%s".formatted(note));
+        }
+    }
+
+    /**
+     * The recorded lab. One whose machines are all gone is ended first: the Vagrantfile of an earlier release leaves it
+     * behind.
+     */
+    private Optional<LabSpec> readRecord() {
+        var recorded = location.folder().recorded();
+        var ended = location.vagrantFolder().filter(VagrantFolder::hasEnded);
+        if (ended.isEmpty()) {
+            return recorded;
+        }
+        if (recorded.isPresent() && recorded.get().driver().equals(VagrantDriver.NAME)) {
+            try {
+                LabProvider.of(live(recorded.get())).destroy();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw LabException.unavailable(
+                        "interrupted while a lab without machines was removed: repeat the command");
+            }
+        }
+        ended.get().forgetLab();
+        return location.folder().recorded();
     }
 
     /** An extra message line if other seats have labs here; otherwise empty. */
@@ -51,8 +89,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     /** The existing lab, if any. */
     public Optional<LiveLab> find() {
-        return location.folder()
-                .recorded()
+        return readRecord()
                 .map(it -> checked(it, Conflict::refuse))
                 .or(this::adopt)
                 .map(this::live);
@@ -83,9 +120,10 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     private LiveLab planned(Optional<Integer> count, Function<Conflict, LabException> refusal) {
-        var existing = location.folder().recorded().map(it -> checked(it, refusal));
+        var existing = readRecord().map(it -> checked(it, refusal));
         existing.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it, refusal)));
         if (existing.isEmpty()) {
+            requireHost();
             session.seat().ifPresent(session.registry()::checkFree);
         }
         return live(existing.orElseGet(() -> describe(count, refusal)));

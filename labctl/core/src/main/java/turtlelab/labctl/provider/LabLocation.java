@@ -42,8 +42,12 @@ public record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
      * The machines from `vagrant up`. The Vagrantfile reads lab.yaml and does not support seats.
      */
     public Optional<VagrantFolder> machines() {
+        return vagrantFolder().filter(VagrantFolder::hasLab);
+    }
+
+    Optional<VagrantFolder> vagrantFolder() {
         return Optional.of(new VagrantFolder(file.toAbsolutePath().resolveSibling("")))
-                .filter(it -> seat.isEmpty() && file.endsWith(LabFile.NAME) && it.hasLab());
+                .filter(_ -> seat.isEmpty() && file.endsWith(LabFile.NAME));
     }
 
     /** The seats that have a lab beside this file. */

@@ -125,4 +125,9 @@ public interface Driver {
     default boolean hasInstalledDaemon() {
         return false;
     }
+
+    /** What is recorded about the node's machine. It asks no machine, so it is cheap. */
+    default MachineState machineState(NodeSpec node) {
+        return MachineState.UNKNOWN;
+    }
 }

@@ -25,13 +25,18 @@ import turtlelab.drivers.exec.ShellOutput;
  * MachineLostException} if the machine does not respond within seconds.
  *
  * @param sshArgs the {@code ssh} command line up to the remote command
+ * @param onRefusedKey runs when a server has refused the login
  */
-public record SshShell(String machine, Supplier<List<String>> sshArgs) implements Shell {
+public record SshShell(String machine, Supplier<List<String>> sshArgs, Runnable onRefusedKey) implements Shell {
 
     private static final Shell HOST = new LocalShell(Duration.ofMinutes(2));
     private static final Duration TRANSFER_TIMEOUT = Duration.ofHours(1);
     private static final int SSH_FAILED = 255;
     private static final int LAST_LINES = 3;
+
+    public SshShell(String machine, Supplier<List<String>> sshArgs) {
+        this(machine, sshArgs, () -> {});
+    }
 
     @Override
     public ShellOutput run(ShellCommand command) {
@@ -45,6 +50,9 @@ public record SshShell(String machine, Supplier<List<String>> sshArgs) implement
 
     private ShellOutput checkConnected(ShellOutput output) {
         if (output.exitCode() == SSH_FAILED) {
+            if (output.err().contains("Permission denied (")) {
+                onRefusedKey.run();
+            }
             throw lost(output.err());
         }
         return output;

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -16,8 +17,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import turtlelab.common.host.HostFiles;
 import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.MachineState;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
@@ -32,6 +35,7 @@ import turtlelab.drivers.machine.SshShell;
 final class SshAccess {
 
     private static final String FILE = VagrantFolder.SSH_CONFIG;
+    private static final String REFUSED = FILE + ".refused";
 
     /** macOS allows 103 bytes (Linux 107), of which OpenSSH needs 17 while creating the socket. */
     private static final int MAX_SOCKET_PATH = 86;
@@ -65,6 +69,11 @@ final class SshAccess {
      * @throws MachineLostException if the machine is not running
      */
     List<String> args(NodeSpec node) {
+        if (hasRefusedKey(node)) {
+            throw new MachineLostException(
+                    "the key of %s was refused, so its port may lead to another machine: `labctl up` looks it up again"
+                            .formatted(node.name()));
+        }
         ensureConfig(node);
         if (config(node).isEmpty()) {
             throw new MachineLostException("the machine %s does not run: `labctl up` boots it".formatted(node.name()));
@@ -86,6 +95,38 @@ final class SshAccess {
                     List.of("-oControlMaster=auto", "-oControlPersist=60", SshShell.pathOption("ControlPath", socket)));
         }
         return args;
+    }
+
+    /** Stops the logins until Vagrant records the machine again, since sshd blocks a host that keeps failing. */
+    void setRefusedKeyAside(NodeSpec node) {
+        var machine = machines.machine(node);
+        try {
+            if (machine.isPresent()) {
+                HostFiles.replace(machine.get().resolve(REFUSED), machine.get().resolve(FILE));
+            }
+        } catch (NoSuchFileException _) { // another command was first
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean hasRefusedKey(NodeSpec node) {
+        return machines.machine(node)
+                .filter(it -> Files.exists(it.resolve(REFUSED)) && Files.notExists(it.resolve(FILE)))
+                .isPresent();
+    }
+
+    /** What the Vagrantfile has recorded about the node's machine. */
+    MachineState readState(NodeSpec node) {
+        var machine = machines.machine(node);
+        if (!machines.recordsAccess() || hasRefusedKey(node)) {
+            return MachineState.UNKNOWN;
+        }
+        if (machine.isEmpty()) {
+            return MachineState.ABSENT;
+        }
+        long written = machine.get().resolve(FILE).toFile().lastModified();
+        return written == 0 ? MachineState.OFF : MachineState.runningSince(written);
     }
 
     /** Closes the shared control connection. */
@@ -156,7 +197,7 @@ final class SshAccess {
         boolean direct = !config(node).isForwarded() && isOnNetwork(node.vm().substring(0, dot));
         return direct
                 ? node.vm() + ":" + port
-                : "127.0.0.1:" + forwarded(port, Integer.parseInt(node.vm().substring(dot)));
+                : "127.0.0.1:" + forwarded(port, Integer.parseInt(node.vm().substring(dot)) + machines.portOffset());
     }
 
     /** The forwarded port as the Vagrantfile computes it, from the last octet of the address. */

@@ -68,7 +68,7 @@ final class VagrantCli {
 
     /** Queries one machine: a query for all fails at the first that is not running. */
     private String querySshConfig(NodeSpec node) {
-        if (machines().variables().isPresent()) {
+        if (machines().recordsAccess()) {
             // Our Vagrantfile writes it at boot. A query would contend with a running `vagrant up`.
             throw new MachineLostException("the machine %s does not run: `labctl up` boots it".formatted(node.name()));
         }
@@ -95,7 +95,8 @@ final class VagrantCli {
     }
 
     private void follow(List<String> args, Consumer<String> progress) {
-        var command = ShellCommand.of(pidFile().wrap(args)).in(folder);
+        // If the Vagrantfile finds all machines deleted, it ends this lab, and must not go on to create another.
+        var command = ShellCommand.of(pidFile().wrap(args)).in(folder).with(Map.of("TURTLE_NEEDS_RECORD", "yes"));
         var last = new ArrayDeque<String>();
         try {
             int exit = shell.follow(command, line -> {
@@ -128,7 +129,15 @@ final class VagrantCli {
         stopOrphan();
         nodes.forEach(ssh::disconnect);
         if (hasMachines()) {
-            shell.expect(ShellCommand.of(args("destroy", "--force", nodes)).in(folder));
+            var destroy = ShellCommand.of(args("destroy", "--force", nodes)).in(folder);
+            var output = shell.run(destroy);
+            // A Vagrantfile that finds all machines deleted no longer knows their names.
+            if (!output.succeeded() && hasMachines()) {
+                throw new CommandFailedException(destroy, output);
+            }
+        }
+        if (!hasMachines()) {
+            machines().forgetLab();
         }
         ssh.clearCache();
     }

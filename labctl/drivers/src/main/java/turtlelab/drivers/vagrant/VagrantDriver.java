@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.MachineState;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.drivers.machine.SshShell;
 import turtlelab.drivers.machine.SystemdUnit;
 
 /**
@@ -98,6 +100,17 @@ public final class VagrantDriver implements MachineDriver {
     @Override
     public List<String> sshArgs(NodeSpec node) {
         return vagrant.ssh().args(node);
+    }
+
+    @Override
+    public SshShell shell(NodeSpec node) {
+        return new SshShell(
+                node.name(), () -> sshArgs(node), () -> vagrant.ssh().setRefusedKeyAside(node));
+    }
+
+    @Override
+    public MachineState machineState(NodeSpec node) {
+        return vagrant.ssh().readState(node);
     }
 
     @Override

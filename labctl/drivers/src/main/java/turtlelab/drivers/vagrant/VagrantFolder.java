@@ -3,12 +3,14 @@ package turtlelab.drivers.vagrant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.FileTree;
 
 /**
  * The folder {@code .vagrant}: what Vagrant and our Vagrantfile record about machines. Reading it
@@ -24,6 +26,53 @@ public record VagrantFolder(Path project) {
     public boolean hasLab() {
         return machines().stream()
                 .anyMatch(it -> Files.exists(variablesFile()) || Files.exists(it.resolve(SSH_CONFIG)));
+    }
+
+    /** Whether our Vagrantfile had machines here, and all are gone. */
+    public boolean hasEnded() {
+        return read(variablesFile()).filter(it -> !it.containsKey("creating")).isPresent()
+                && machines().isEmpty();
+    }
+
+    /** Deletes what the Vagrantfile remembers of a lab that has ended. */
+    public void forgetLab() {
+        FileTree.remove(variablesFile());
+    }
+
+    /** Whether the Vagrantfile is ours, which records how each running machine is reached. */
+    boolean recordsAccess() {
+        return Files.exists(variablesFile());
+    }
+
+    /** The labs in the user's other folders, from the index in this {@code VAGRANT_HOME}. */
+    public List<VagrantFolder> findOthers(Path vagrantHome) {
+        var others = new LinkedHashSet<VagrantFolder>();
+        try {
+            for (var machine : Json.read(Files.readString(vagrantHome.resolve("data/machine-index/index")))
+                    .path("machines")) {
+                var other = new VagrantFolder(
+                        Path.of(machine.path("vagrantfile_path").asText()));
+                if (other.hasLab() && !Files.isSameFile(other.project, project)) {
+                    others.add(other);
+                }
+            }
+        } catch (IOException _) { // Vagrant has not created a machine yet
+            return List.of();
+        }
+        return List.copyOf(others);
+    }
+
+    /** The first three numbers of the existing machines' addresses. */
+    public Optional<String> network() {
+        return variables().map(it -> it.getOrDefault("prefix", it.getOrDefault("LAB_NET", "10.0.0")));
+    }
+
+    /** How far the forwarded ports lie above those of a host's first lab. */
+    int portOffset() {
+        return variables()
+                .map(it -> it.get("port_offset"))
+                .map(Integer::parseInt)
+                .orElse(0);
     }
 
     /** The variables, such as {@code TURTLES}, that the existing machines were created with. */

@@ -237,4 +237,17 @@ class VagrantFailureIT {
                 .content()
                 .contains(ShellCommand.of("sudo", "-n", "/bin/sh", "-c", script).commandLine());
     }
+
+    @Test
+    void aRefusedKeyIsNotTriedAgainUntilVagrantHasRecordedTheMachine() throws Exception {
+        boot();
+        sshExitsWith(255, "vagrant@127.0.0.1: Permission denied (publickey,password).\n");
+        assertThatThrownBy(() -> open().process(TWO)).hasMessageContaining("Permission denied");
+        assertThatThrownBy(() -> open().process(TWO)).hasMessageContainingAll("was refused", "`labctl up`");
+        assertThat(Files.readAllLines(bin.resolve("commands"))).hasSize(1);
+
+        boot();
+        sshExitsWith(0, "");
+        assertThat(open().process(TWO)).isEmpty();
+    }
 }

@@ -46,6 +46,7 @@ public final class DownCommand implements Callable<Integer> {
         if (lab.isPresent()) {
             down(lab.get());
         } else if (orphans.isEmpty()) {
+            options.finder().requireHost();
             options.session()
                     .streams()
                     .err()

@@ -49,13 +49,16 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             return obstacle;
         }
         int count = machines.map(it -> it.spec().nodes().size()).orElse(0);
-        var advice = "it needs %d machines, and there are %d:" + " create them with `%s`, or leave out --driver";
+        var advice = "it needs %d machines, and there are %d:" + " create them with %s`%s`, or leave out --driver";
         return lesson.setups()
                 .map(LessonSetup::size)
                 .filter(it -> it != count)
                 .findFirst()
                 .map(it -> advice.formatted(
-                        it, count, UserShell.current().withVariable("TURTLES", it.toString(), "vagrant up")));
+                        it,
+                        count,
+                        count == 0 ? "" : "`vagrant destroy` and ",
+                        UserShell.current().withVariable("TURTLES", it.toString(), "vagrant up")));
     }
 
     /** The releases whose installation would meet the lesson's unmet needs. */

@@ -69,8 +69,11 @@ public final class ProvisionAction {
     private List<NodeSpec> create() throws InterruptedException {
         var missing = missing();
         if (!missing.isEmpty()) {
+            var existing = missing.stream()
+                    .filter(node -> lab.driver().machineState(node).exists())
+                    .toList();
             lab.create(missing, progress::note);
-            missing.forEach(node -> progress.stage(node.name(), "created"));
+            missing.forEach(node -> progress.stage(node.name(), existing.contains(node) ? "booted" : "created"));
         }
         return missing;
     }

@@ -1,0 +1,33 @@
+module TurtleLab
+  # A middleware that keeps labctl's records in step with each action that stops, boots or removes a machine.
+  # Triggers will not do: they are skipped after an error, and have no name for the restore of a snapshot.
+  class MachineTracker
+    STOPPING = %i[halt suspend reload snapshot_restore].freeze
+    ACTIONS = [*STOPPING, :up, :resume, :destroy].freeze
+
+    def initialize(app, _env)
+      @app = app
+    end
+
+    def call(env)
+      machine = env[:machine]
+      # Given an ID, Vagrant acts on the machine of any project.
+      return @app.call(env) if machine.config.vm.provisioners.none? { |it| it.type == :turtle_node }
+
+      track(machine, env[:machine_action]) { @app.call(env) }
+    end
+
+    private
+
+    def track(machine, action)
+      lab = LabConfig.new(machine.env.root_path.to_s)
+      record = MachineRecord.new(machine)
+      record.forget_access if STOPPING.include?(action)
+      yield
+      machine.id && machine.state.id == :running ? record.write_access(lab) : record.forget_access
+      LabRemover.new(lab.root).run { |text| machine.ui.info(text) } if action == :destroy && !lab.machines?
+    ensure
+      lab.remember_variables if action != :destroy && lab&.machines?
+    end
+  end
+end
