@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.model.Fault;
@@ -31,12 +32,14 @@ public final class FaultInjector {
     private static final Duration MACHINE_RETRY_TIMEOUT = Duration.ofSeconds(5);
 
     private final LiveLab lab;
+    private final ProgressReporter progress;
     private final FaultStore store;
     private final ProcessFaults processes;
     private final Set<Integer> own = new HashSet<>();
 
     public FaultInjector(LiveLab lab, ProgressReporter progress) {
         this.lab = lab;
+        this.progress = progress;
         this.store = new FaultStore(lab.faultDaemon());
         this.processes = new ProcessFaults(lab, progress);
     }
@@ -92,7 +95,7 @@ public final class FaultInjector {
             if (fault.until() != Fault.FOREVER) {
                 lab.faultDaemon().ensureRunning();
             }
-            awaitDaemon(version);
+            awaitDaemon(version, node -> lab.driver().machineState(node).isDown());
             processes.inject(fault);
         } catch (LabException | UncheckedIOException e) {
             if (!Thread.currentThread().isInterrupted()) {
@@ -208,24 +211,43 @@ public final class FaultInjector {
         return Optional.of(fault);
     }
 
+    /** Waits until faults have ended, except on machines that cannot be reached. */
     private void awaitDaemon(long version) throws InterruptedException {
+        awaitDaemon(version, _ -> true);
+    }
+
+    private void awaitDaemon(long version, Predicate<NodeSpec> mayWait) throws InterruptedException {
         if (store.read().faults().stream().noneMatch(it -> it.kind().needsDaemon())) {
             return;
         }
         lab.faultDaemon().ensureRunning();
-        var done = new FaultStore.Ack(version, "");
         var deadline = Deadline.in(lab.driver().requestTimeout().multipliedBy(10), lab.time());
         if (deadline.await(POLL_INTERVAL, () -> store.ack().edition() == version)
                 && lab.driver() instanceof MachineDriver) {
             deadline = Deadline.in(MACHINE_RETRY_TIMEOUT, lab.time());
         }
-        if (!deadline.await(POLL_INTERVAL, () -> store.ack().equals(done))) {
-            var problem = store.ack().problem();
+        if (!deadline.await(
+                POLL_INTERVAL,
+                () -> store.ack().edition() == version && findProblem(mayWait).isEmpty())) {
+            var problem = findProblem(mayWait);
             throw LabException.unavailable(
                     problem.isEmpty()
                             ? "the lab's fault daemon does not respond: see "
                                     + lab.faultDaemon().log()
                             : problem);
         }
+        for (var node : store.ack().waiting().keySet()) {
+            progress.note("the machine %s cannot be reached, and gets this change when it is back".formatted(node));
+        }
+    }
+
+    private String findProblem(Predicate<NodeSpec> mayWait) {
+        var ack = store.ack();
+        for (var node : lab.spec().nodes()) {
+            if (ack.waiting().containsKey(node.name()) && !mayWait.test(node)) {
+                return node.name() + ": " + ack.waiting().get(node.name());
+            }
+        }
+        return ack.problem();
     }
 }

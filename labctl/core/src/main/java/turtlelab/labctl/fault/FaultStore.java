@@ -1,5 +1,6 @@
 package turtlelab.labctl.fault;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -48,8 +51,17 @@ public final class FaultStore {
      * The fault daemon's acknowledgement of a version.
      *
      * @param problem the error that it keeps retrying; empty if everything is applied
+     * @param waiting the nodes whose machines it cannot reach for a change, each with the reason
      */
-    public record Ack(long edition, String problem) {}
+    public record Ack(
+            long edition,
+            String problem,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> waiting) {
+        /** The daemon of an earlier release writes no such nodes. */
+        public Ack {
+            waiting = Objects.requireNonNullElse(waiting, Map.of());
+        }
+    }
 
     public FaultStore(FaultDaemonProcess daemon) {
         this.daemon = daemon;
@@ -106,7 +118,7 @@ public final class FaultStore {
     }
 
     Ack ack() {
-        return load(ack, Ack.class).orElse(new Ack(0, ""));
+        return load(ack, Ack.class).orElse(new Ack(0, "", Map.of()));
     }
 
     public void acknowledge(Ack next) {

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.action.FaultActions;
@@ -78,17 +80,28 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     }
 
     private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
+        var released = releasedNodes(ended, rest, ProcessFaults::stops);
+        var away = released.isEmpty()
+                ? List.<NodeSpec>of()
+                : lab.spec().nodes().stream().filter(this::isAway).toList();
+        released.stream()
+                .filter(away::contains)
+                .forEach(it -> progress.note(
+                        it.name() + " stays down, since its machine cannot be reached: `labctl up` boots it"));
         for (var node : releasedNodes(ended, rest, it -> it.effect() == FaultKind.Effect.SUSPEND)) {
-            new PauseFault(lab, node).heal();
+            if (!away.contains(node)) {
+                new PauseFault(lab, node).heal();
+            }
         }
         var dead = new ArrayList<>(releasedNodes(ended, rest, FaultKind::isFatal));
+        dead.removeAll(away);
         dead.removeAll(releasedNodes(ended, rest, ProcessFaults::damages));
         Deadline.in(EXIT_TIMEOUT, lab.time())
                 .await(
                         Duration.ofMillis(50),
                         () -> dead.stream().allMatch(it -> lab.process(it).isEmpty()));
         dead.removeIf(node -> lab.process(node).isPresent());
-        if (!rest.linkFaults().isEmpty()) {
+        if (!rest.linkFaults().isEmpty() || !away.isEmpty()) {
             InParallel.forEach(dead, lab::launch); // link faults may keep them unhealthy
         } else if (!dead.isEmpty()) {
             new StartAction(lab, progress, FaultActions.startTimeout(lab)).run(dead);
@@ -117,18 +130,35 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         }
         if (kind == FaultKind.PAUSE) {
             return nodes.stream()
-                    .map(lab::process)
+                    .map(this::findProcess)
                     .allMatch(it -> it.isPresent() && !it.get().paused());
         }
-        return kind.endsAtStart() && nodes.stream().map(lab::process).allMatch(Optional::isPresent);
+        return kind.endsAtStart() && nodes.stream().map(this::findProcess).allMatch(Optional::isPresent);
+    }
+
+    private Optional<NodeProcess> findProcess(NodeSpec node) {
+        try {
+            return lab.process(node);
+        } catch (MachineLostException _) {
+            return Optional.empty();
+        }
     }
 
     private boolean isHealthyVoter(NodeSpec node) {
-        if (lab.process(node).isEmpty()) {
+        if (findProcess(node).isEmpty()) {
             return false;
         }
         var report = new ClusterProbe(lab).probe(node);
         return report.isHealthy() && !report.status().orElseThrow().isLearner();
+    }
+
+    private boolean isAway(NodeSpec node) {
+        try {
+            var _ = lab.process(node);
+            return false;
+        } catch (MachineLostException _) {
+            return true;
+        }
     }
 
     private static boolean stops(FaultKind kind) {

@@ -124,4 +124,18 @@ class FaultInjectorTest extends FakeLabFixture {
         provider.recover(new RecoverySource.Empty());
         assertThat(new FaultStore(lab.faultDaemon()).read().faults()).containsExactly(other);
     }
+
+    @Test
+    void theFaultsOfAHaltedMachineAreListedAndHealed() throws Exception {
+        up(5);
+        inject("kill turtle3");
+        inject("pause turtle4");
+        inject("kill turtle4");
+        driver.poweredOff.add("turtle4");
+
+        assertThat(provider.faults().active()).hasSize(3);
+        assertThat(provider.faults().heal(_ -> true)).hasSize(3);
+        assertThat(lab.process(node(3))).isPresent();
+        assertThat(output()).contains("turtle4 stays down");
+    }
 }

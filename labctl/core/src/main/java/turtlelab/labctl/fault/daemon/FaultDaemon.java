@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.host.ProcFs;
@@ -37,11 +38,10 @@ public final class FaultDaemon {
     private static final int MAX_LOGGED = 1000;
     private static final Path WORKING_DIR = ProcFs.ofSelf("cwd");
 
-    private final NodeProcessCache processes = new NodeProcessCache();
+    private final NodeReconciler nodes;
     private final RelayManager relayManager;
     private final ClientRelayManager clientRelays;
     private final CpuThrottler throttler = new CpuThrottler();
-    private final List<NodeUpdater<?>> updaters;
     private volatile LiveLab lab;
     private final ReconcileTimer timer = new ReconcileTimer();
     private final ReconcileTimer expiryTimer = new ReconcileTimer();
@@ -51,18 +51,20 @@ public final class FaultDaemon {
         this.lab = lab;
         var holdQueue =
                 new MessageHoldQueue(lab.faultDaemon().clock(), new TrafficObserver(Clock.SYSTEM, FaultStore::now));
-        relayManager = new RelayManager(processes, holdQueue);
+        var inherited = new FaultStore(lab.faultDaemon()).read().faults();
+        nodes = new NodeReconciler(
+                List.of(
+                        new NodeUpdater<>(new NftablesFirewall(), inherited),
+                        new NodeUpdater<>(new NetemShaper(), inherited),
+                        new NodeUpdater<>(new NodeFaultClient(), inherited)),
+                Clock.SYSTEM);
+        relayManager = new RelayManager(nodes.processes(), holdQueue);
         clientRelays = new ClientRelayManager(holdQueue);
         try {
             RelayControlHandler.open(lab.faultDaemon(), holdQueue, timer);
         } catch (IOException e) { // relays still work, at normal speed and unobserved
             log(e);
         }
-        var inherited = new FaultStore(lab.faultDaemon()).read().faults();
-        updaters = List.of(
-                new NodeUpdater<>(new NftablesFirewall(), inherited),
-                new NodeUpdater<>(new NetemShaper(), inherited),
-                new NodeUpdater<>(new NodeFaultClient(), inherited));
     }
 
     /** Runs for as long as the lab exists. */
@@ -111,11 +113,13 @@ public final class FaultDaemon {
         var state = store.read();
         var effective = new EffectiveFaults(state.faults(), FaultStore.now());
         var problems = new ArrayList<String>();
-        processes.refresh(lab, state);
+        var waiting = new TreeMap<String, String>();
+        nodes.refresh(lab, state);
         for (var node : lab.spec().nodes()) {
             try {
                 relayManager.reconcile(lab, node);
-                updaters.forEach(updater -> updater.reconcile(lab, node, processes.of(node), effective));
+                nodes.reconcile(lab, node, effective)
+                        .ifPresent(it -> waiting.put(node.name(), String.valueOf(it.getMessage())));
             } catch (IOException | LabException e) {
                 problems.add(node.name() + ": " + e.getMessage());
                 log(e);
@@ -129,7 +133,7 @@ public final class FaultDaemon {
         relayManager.set(effective, !state.faults().isEmpty() && new SupportedFaults(lab).hasFirewall());
         throttler.set(lab, effective);
         if (state.edition() > 0) {
-            store.acknowledge(new FaultStore.Ack(state.edition(), String.join("; ", problems)));
+            store.acknowledge(new FaultStore.Ack(state.edition(), String.join("; ", problems), waiting));
         }
         if (state.faults().stream().anyMatch(it -> it.isDueAt(effective.now()))) {
             expiryTimer.wake();

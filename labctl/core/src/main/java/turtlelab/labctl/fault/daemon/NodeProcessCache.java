@@ -23,21 +23,35 @@ final class NodeProcessCache {
     private volatile Map<NodeSpec, NodeProcess> processes = Map.of();
     private Deadline nextRefresh = Deadline.in(Duration.ZERO, Clock.SYSTEM);
     private long version;
+    private final MachineBackoff backoff;
     private final ConnectionOwners owners = new ConnectionOwners(
             () -> processes.values().stream().map(NodeProcess::pid).toList(), Clock.SYSTEM);
 
+    NodeProcessCache(MachineBackoff backoff) {
+        this.backoff = backoff;
+    }
+
+    /** Makes the next refresh ask every node. */
+    void invalidate() {
+        version = -1;
+    }
+
     void refresh(LiveLab lab, FaultStore.Contents state) {
         boolean areLocal = !lab.driver().hasInstalledDaemon();
-        if (state.edition() == version
-                && !(nextRefresh.isOver() && (areLocal || !state.faults().isEmpty()))) {
-            return;
-        }
+        boolean hasChanged = state.edition() != version;
+        boolean isDue = hasChanged
+                || (nextRefresh.isOver() && (areLocal || !state.faults().isEmpty()));
         var now = new HashMap<NodeSpec, NodeProcess>();
         for (var node : lab.spec().nodes()) {
-            lookUp(lab, node).ifPresent(it -> now.put(node, it));
+            boolean asks = backoff.lossOf(node).isEmpty() ? isDue : hasChanged || backoff.isRetryDue(node);
+            var process = asks ? lookUp(lab, node) : of(node);
+            process.ifPresent(it -> now.put(node, it));
         }
         processes = now;
         version = state.edition();
+        if (!isDue) {
+            return;
+        }
         // A node must be known before it connects to its peers, even where that costs a run of ps.
         boolean mayStart = now.size() < lab.spec().nodes().size();
         nextRefresh = Deadline.in(
@@ -47,10 +61,13 @@ final class NodeProcessCache {
                 lab.time());
     }
 
-    private static Optional<NodeProcess> lookUp(LiveLab lab, NodeSpec node) {
+    private Optional<NodeProcess> lookUp(LiveLab lab, NodeSpec node) {
         try {
-            return lab.process(node);
-        } catch (MachineLostException _) {
+            var process = lab.process(node);
+            backoff.recordResponse(node);
+            return process;
+        } catch (MachineLostException e) {
+            backoff.recordLoss(node, e);
             return Optional.empty();
         }
     }

@@ -4,8 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
@@ -16,6 +18,8 @@ import turtlelab.labctl.lab.LiveLab;
  * restarts.
  */
 final class NodeUpdater<T> {
+
+    private static final long NO_PID = -1;
 
     private final Injector<T> injector;
     private final Map<NodeSpec, Applied<T>> applied = new HashMap<>();
@@ -52,5 +56,28 @@ final class NodeUpdater<T> {
         if (!staysHealthy && !now.equals(before) && injector.apply(lab, node, daemon, now.state())) {
             applied.put(node, now);
         }
+    }
+
+    /** Whether the node was last given another state than it should have now. */
+    boolean isBehind(LiveLab lab, NodeSpec node, EffectiveFaults effective) {
+        return !injector.desired(lab, node, effective).equals(lastState(node));
+    }
+
+    /** Has the node's state applied again, and removes one that this updater knows nothing of. */
+    void distrust(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, EffectiveFaults effective) {
+        applied.computeIfPresent(node, (_, it) -> new Applied<>(Optional.of(NO_PID), it.state()));
+        if (lastState(node).isPresent() || isBehind(lab, node, effective)) {
+            return;
+        }
+        try {
+            injector.apply(lab, node, daemon, Optional.empty());
+        } catch (MachineLostException e) {
+            throw e;
+        } catch (LabException _) { // a node without the means for such a fault has none
+        }
+    }
+
+    private Optional<T> lastState(NodeSpec node) {
+        return Optional.ofNullable(applied.get(node)).flatMap(Applied::state);
     }
 }
