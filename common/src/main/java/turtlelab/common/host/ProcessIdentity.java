@@ -1,5 +1,6 @@
 package turtlelab.common.host;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,9 +30,25 @@ public record ProcessIdentity(long pid, long startTicks) {
             };
         }
 
-        /** Stopped by a signal (or by a debugger). */
-        public boolean isPaused() {
-            return state == 'T' || state == 't';
+        /** Whether a tracer holds the thread, either at a system call or because a signal has stopped it. */
+        public boolean isInTracingStop() {
+            return state == 't';
+        }
+
+        /**
+         * Whether the process is stopped by a signal or by a debugger. strace also stops single threads at their
+         * system calls, and all threads while it attaches. So a traced process is paused only if all its threads are
+         * stopped while the tracer sleeps.
+         *
+         * @param tracing in a tracing stop, the tracer and then each thread, read in that order
+         */
+        public boolean isPaused(List<Stat> tracing) {
+            if (!isInTracingStop()) {
+                return state == 'T';
+            }
+            return tracing.size() > 1
+                    && tracing.getFirst().state == 'S'
+                    && tracing.stream().skip(1).allMatch(Stat::isInTracingStop);
         }
     }
 

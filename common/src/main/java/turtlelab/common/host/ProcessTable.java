@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import turtlelab.common.host.ProcessIdentity.Stat;
@@ -16,10 +18,12 @@ public final class ProcessTable {
 
     private static final Pattern RESIDENT = Pattern.compile("\nVmRSS:\\s*(\\d+)");
 
+    private static final Pattern TRACER = Pattern.compile("\nTracerPid:\\s*(\\d+)");
+
     private final Path proc;
 
     /** The state of a live process. Its resident memory is 0 if the host does not reveal it. */
-    public record Status(long pid, boolean paused, long residentBytes) {}
+    public record Status(long pid, boolean paused, long residentBytes, boolean traced) {}
 
     ProcessTable(Path proc) {
         this.proc = proc;
@@ -38,15 +42,13 @@ public final class ProcessTable {
     public Optional<Status> find(ProcessIdentity identity) {
         return lookup(identity.pid())
                 .filter(stat -> stat.identity().equals(identity) && stat.isAlive())
-                .flatMap(stat -> hasProcFs()
-                        ? Optional.of(new Status(identity.pid(), stat.isPaused(), residentBytes(identity)))
-                        : queryPs(identity.pid()));
+                .flatMap(stat -> hasProcFs() ? Optional.of(readStatus(stat)) : queryPs(identity.pid()));
     }
 
     /** Java knows neither whether a process is paused or a zombie, nor its memory. */
     private static Optional<Status> queryPs(long pid) {
         if (HostSystem.isWindows()) { // it has neither state
-            return Optional.of(new Status(pid, false, 0));
+            return Optional.of(new Status(pid, false, 0, false));
         }
         String[] fields;
         try {
@@ -57,7 +59,7 @@ public final class ProcessTable {
         }
         return fields.length < 2 || fields[0].startsWith("Z")
                 ? Optional.empty()
-                : Optional.of(new Status(pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
+                : Optional.of(new Status(pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024, false));
     }
 
     /**
@@ -79,8 +81,12 @@ public final class ProcessTable {
     }
 
     private Optional<Stat> readProcStat(long pid) {
+        return readStat(proc.resolve(String.valueOf(pid)));
+    }
+
+    private static Optional<Stat> readStat(Path folder) {
         try {
-            return ProcessIdentity.parse(Files.readString(proc.resolve(pid + "/stat")));
+            return ProcessIdentity.parse(Files.readString(folder.resolve("stat")));
         } catch (IOException _) { // it does not exist, or has just exited
             return Optional.empty();
         }
@@ -93,13 +99,29 @@ public final class ProcessTable {
                 .map(identity -> new Stat(identity, process.isAlive() ? 'S' : 'Z', 1));
     }
 
-    private long residentBytes(ProcessIdentity identity) {
+    private Status readStatus(Stat stat) {
+        long pid = stat.identity().pid();
         try {
-            var status = Files.readString(proc.resolve(identity.pid() + "/status"), ISO_8859_1);
-            var size = RESIDENT.matcher(status);
-            return size.find() ? Long.parseLong(size.group(1)) * 1024 : 0;
-        } catch (IOException _) { // it has just exited
-            return 0;
+            var status = Files.readString(proc.resolve(pid + "/status"), ISO_8859_1);
+            long tracer = findNumber(TRACER, status);
+            boolean isPaused = stat.isPaused(stat.isInTracingStop() ? readTracing(pid, tracer) : List.of());
+            return new Status(pid, isPaused, findNumber(RESIDENT, status) * 1024, tracer != 0);
+        } catch (IOException | UncheckedIOException _) { // it has just exited
+            return new Status(pid, stat.isPaused(List.of()), 0, false);
         }
+    }
+
+    private List<Stat> readTracing(long pid, long tracer) throws IOException {
+        var stats = new ArrayList<Stat>();
+        readProcStat(tracer).ifPresent(stats::add);
+        try (var threads = Files.list(proc.resolve(pid + "/task"))) {
+            threads.forEach(it -> readStat(it).ifPresent(stats::add));
+        }
+        return stats;
+    }
+
+    private static long findNumber(Pattern field, String status) {
+        var match = field.matcher(status);
+        return match.find() ? Long.parseLong(match.group(1)) : 0;
     }
 }

@@ -32,7 +32,9 @@ public record SystemdUnit(Path state, String name) {
     private static final String ENVIRONMENT = "lab.env";
 
     private static final String PROBE_SCRIPT = "pid=$(systemctl show --property=MainPID --value %s)"
-            + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status";
+            + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status"
+            + " && tracer=$(grep '^TracerPid:.[1-9]' /proc/$pid/status)"
+            + " && cat /proc/${tracer#*:?}/stat /proc/$pid/task/*/stat";
 
     private static final int NO_SUCH_UNIT = 5;
     private static final int NO_STAMP = 9;
@@ -127,6 +129,12 @@ public record SystemdUnit(Path state, String name) {
         return state.resolve(node.name() + ".log");
     }
 
+    /** Syncs the programs, settings and certificates, and none of the daemon's data. */
+    public void syncInstallation(Shell shell) {
+        var script = "find /etc/$0 /opt/$0 /usr/bin/$0* ! -type l -exec sync {} +";
+        shell.run(ShellCommand.of("/bin/sh", "-c", script, name));
+    }
+
     /** The daemon, if running. */
     public Optional<NodeProcess> process(Shell shell) {
         return parse(shell.run(ShellCommand.of("/bin/sh", "-c", PROBE_SCRIPT.formatted(name)))
@@ -140,16 +148,23 @@ public record SystemdUnit(Path state, String name) {
         return new NodeState(output.exitCode() != NO_STAMP, parse(output.out()));
     }
 
-    /** Parses the daemon's {@code /proc/PID/stat} line and its VmRSS line. */
+    /**
+     * Parses the daemon's {@code /proc/PID/stat} line and its VmRSS line. If it is traced, the stat lines of the tracer
+     * and of its own threads follow.
+     */
     public static Optional<NodeProcess> parse(String probe) {
         var lines = probe.lines().toList();
-        if (lines.size() != 2) {
+        if (lines.size() < 2) {
             return Optional.empty(); // MainPID is 0, or the process has just exited
         }
         long resident = Long.parseLong(lines.get(1).replaceAll("[^0-9]", "")) * 1024;
+        var tracing = lines.stream()
+                .skip(2)
+                .flatMap(it -> ProcessIdentity.parse(it).stream())
+                .toList();
         return ProcessIdentity.parse(lines.getFirst())
                 .filter(ProcessIdentity.Stat::isAlive)
-                .map(it -> new NodeProcess(it.identity().pid(), it.isPaused(), resident));
+                .map(it -> new NodeProcess(it.identity().pid(), it.isPaused(tracing), resident, !tracing.isEmpty()));
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
@@ -37,10 +38,12 @@ final class VagrantCli {
     private final Supplier<String> program;
     private final Shell shell = new LocalShell(Duration.ofMinutes(5));
     private final SshAccess ssh;
+    private final Map<String, String> environment;
 
     /** Finds the Vagrantfile from the state directory, and the programs from the environment. */
     VagrantCli(Path state, Map<String, String> environment) {
         this.state = state;
+        this.environment = environment;
         this.program = () -> HostTools.require(environment, "vagrant");
         this.folder = folderOf(Optional.ofNullable(state.getParent()).orElse(state));
         this.ssh = new SshAccess(state, machines(), () -> HostTools.require(environment, "ssh"), this::querySshConfig);
@@ -92,6 +95,28 @@ final class VagrantCli {
         makeFolder();
         follow(args("up", "--provision", nodes), progress);
         ssh.clearCache();
+    }
+
+    /** Boots these existing machines. */
+    void boot(List<NodeSpec> nodes, Consumer<String> progress) {
+        follow(args("up", "--no-provision", nodes), progress);
+        ssh.clearCache();
+    }
+
+    /** Powers these machines off without a shutdown, and lets Vagrant release their forwarded ports. */
+    void powerOff(List<NodeSpec> nodes) throws InterruptedException {
+        var halt = ShellCommand.of(args("halt", "--force", nodes)).in(folder);
+        InParallel.forEach(nodes, node -> machines().libvirtDomain(node).ifPresent(this::destroyDomain));
+        shell.expect(halt);
+        nodes.forEach(ssh::disconnect);
+        nodes.forEach(machines()::forgetAccess);
+        ssh.clearCache();
+    }
+
+    /** Even with --force, vagrant-libvirt asks the guest to shut down, which would sync its files. */
+    private void destroyDomain(String id) {
+        var uri = environment.getOrDefault("LIBVIRT_DEFAULT_URI", "qemu:///system");
+        shell.expect(ShellCommand.of(HostTools.require(environment, "virsh"), "--connect", uri, "destroy", id));
     }
 
     private void follow(List<String> args, Consumer<String> progress) {

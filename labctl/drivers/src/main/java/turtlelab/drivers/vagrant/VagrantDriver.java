@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.MachineState;
 import turtlelab.drivers.api.NodeSpec;
@@ -89,6 +90,17 @@ public final class VagrantDriver implements MachineDriver {
         } catch (MachineLostException _) {
             return false;
         }
+    }
+
+    /** Cuts the power of these machines, which lose what they have not synced. */
+    public void powerOff(List<NodeSpec> nodes) throws InterruptedException {
+        InParallel.forEach(nodes, node -> unit.syncInstallation(shell(node)));
+        vagrant.powerOff(nodes);
+    }
+
+    /** Boots those of these machines that are off. It starts no daemon. */
+    public void boot(List<NodeSpec> nodes, Consumer<String> progress) {
+        vagrant.boot(nodes, progress);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package turtlelab.drivers.vagrant;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -104,6 +105,23 @@ public record VagrantFolder(Path project) {
         } catch (IOException _) { // there is no such folder
             return List.of();
         }
+    }
+
+    /** The UUID of this node's machine, if libvirt runs it. */
+    Optional<String> libvirtDomain(NodeSpec node) {
+        var machine = machine(node).filter(it -> it.endsWith("libvirt"));
+        try {
+            return machine.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Files.readString(machine.get().resolve("id")).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes the SSH settings of a machine that is off, so that no command waits for it. Its boot writes them. */
+    void forgetAccess(NodeSpec node) {
+        machine(node).ifPresent(it -> FileTree.remove(it.resolve(SSH_CONFIG)));
     }
 
     private Path variablesFile() {

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.NodeProcess;
@@ -39,6 +41,16 @@ class VagrantDriverIT {
     void theDaemonIsParsedFromTheProbeOutput() {
         assertThat(SystemdUnit.parse(STAT + " 99\nVmRSS:\t  2048 kB\n"))
                 .contains(new NodeProcess(417, true, 2048 * 1024));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"S, t, true", "S, S, false", "R, t, false"})
+    void aTracedDaemonIsPausedOnlyIfAllThreadsAreStoppedAndItsTracerSleeps(
+            String tracer, String otherThread, boolean paused) {
+        var line = STAT.replace(" T ", " %s ") + " 99\n";
+        var probe = (line + "VmRSS: 1 kB\n" + line.repeat(3)).formatted("t", tracer, "t", otherThread);
+
+        assertThat(SystemdUnit.parse(probe)).contains(new NodeProcess(417, paused, 1024, true));
     }
 
     @Test

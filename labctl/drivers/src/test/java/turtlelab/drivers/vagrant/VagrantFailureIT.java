@@ -169,6 +169,20 @@ class VagrantFailureIT {
     }
 
     @Test
+    void libvirtCutsThePowerBeforeVagrantCanShutTheGuestDown() throws Exception {
+        var machine = boot();
+        Files.move(machine, machine.resolveSibling("libvirt"));
+        Files.writeString(folder.resolve(".vagrant/turtlelab.json"), "{}");
+        assertThatThrownBy(() -> open().powerOff(List.of(TWO))).hasMessageContaining("no `virsh` on the PATH");
+        Files.createSymbolicLink(bin.resolve("virsh"), bin.resolve("vagrant")); // it records its arguments
+
+        open().powerOff(List.of(TWO));
+
+        assertThat(calls()).containsExactly("--connect qemu:///system destroy 1", "halt --force turtle2");
+        assertThatThrownBy(() -> open().sshArgs(TWO)).isInstanceOf(MachineLostException.class);
+    }
+
+    @Test
     void aMachineThatIsOffHidesNoOther() throws IOException {
         assertThatThrownBy(() -> open().sshArgs(new NodeSpec("turtle1", "127.0.0.12", "10.232.7.2")))
                 .isInstanceOf(MachineLostException.class)
