@@ -1,9 +1,8 @@
 Feature: Disk and clock faults
-  A fault on one node does not affect the others. Most of these faults need turtled.
+  A fault on one node does not affect the others. Clock faults need turtled, and etcd's disk faults need strace.
 
   Rule: The majority does not wait for a slow disk
 
-    @only-turtled
     Scenario: A follower's disk takes seconds for each sync
       Given a healthy lab of 3 turtles
       When the fault "disk-slow follower 5s" is injected
@@ -13,14 +12,13 @@ Feature: Disk and clock faults
 
   Rule: A turtle that cannot write stops, and loses nothing
 
-    @only-turtled
     Scenario: A disk is full
       Given a healthy lab of 3 turtles
       And Ada has put 10 keys
       When the fault "disk-full turtle3" is injected
       Then within 15 seconds a put of "room" = "none" by Ada is acknowledged
       And within 10 seconds turtle3 has exited
-      And its log contains "the disk is full"
+      And its log contains "space left on device"
       When the lab is healed
       Then within 10 seconds everything that Ada put is readable at every turtle
 

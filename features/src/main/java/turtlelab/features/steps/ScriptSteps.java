@@ -67,7 +67,7 @@ public final class ScriptSteps {
                 RunSettings.current().seed() + SEED_STRIDE * randomSteps++,
                 length,
                 new ClusterProbe(lab.live()).examine().voters(),
-                it -> supported.unsupportedReason(it).isEmpty()
+                it -> supported.allowsAtRandom(it)
                         && (lab.isDisposable() || !it.kind().isIrreversible()));
         var clients = RunProcesses.as(theOperator()).all().stream()
                 .filter(BackgroundProcess::isRunning)

@@ -70,33 +70,58 @@ public final class FaultInjector {
         new SupportedFaults(lab).require(spec);
         try (var _ = FaultLock.acquire(lab)) {
             end(it -> it.isDueAt(FaultStore.now()) || processes.isUndone(it));
-            var preflight = new FaultPreflight(lab, store.effective());
-            int id = store.read().lastId() + 1;
-            var fault = modifier.apply(preflight.resolver(spec).fault(spec, id, FaultStore.now()));
-            if (!force && !spec.isForced()) {
-                preflight.checkQuorum(fault);
+            if (spec.kind().isDiskFault()) {
+                restartUntraceable(spec, force || spec.isForced());
             }
-            inject(fault);
-            if (fault.kind().isInstant()) {
-                requireHealed(end(fault::equals));
-            } else if (fault.until() != Fault.FOREVER) {
-                var timed = fault.startingAt(FaultStore.now()); // injecting may have taken seconds
-                store.change(all -> all.map(it -> it.id() == id ? timed : it));
-                return timed;
+            return addLocked(spec, force, modifier);
+        }
+    }
+
+    private Fault addLocked(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier) throws InterruptedException {
+        var preflight = new FaultPreflight(lab, store.effective());
+        int id = store.read().lastId() + 1;
+        var fault = modifier.apply(preflight.resolver(spec).fault(spec, id, FaultStore.now()));
+        if (!force && !spec.isForced()) {
+            preflight.checkQuorum(fault);
+        }
+        inject(fault);
+        if (fault.kind().isInstant()) {
+            requireHealed(end(fault::equals));
+        } else if (fault.until() != Fault.FOREVER) {
+            var timed = fault.startingAt(FaultStore.now()); // injecting may have taken seconds
+            store.change(all -> all.map(it -> it.id() == id ? timed : it));
+            return timed;
+        }
+        return fault;
+    }
+
+    /**
+     * Restarts the targets to which Yama lets no tracer attach. Each restart is a fault, so that it guards the quorum
+     * and explains the exit to a running check. It may move the leadership, so roles are looked up again.
+     */
+    private void restartUntraceable(FaultSpec spec, boolean force) throws InterruptedException {
+        for (int left = lab.spec().nodes().size(); left > 0; left--) {
+            var node = new FaultPreflight(lab, store.effective()).findUntraceable(spec, force);
+            if (node.isEmpty()) {
+                return;
             }
-            return fault;
+            progress.note(("restarting %s once: with kernel.yama.ptrace_scope 1, strace can attach"
+                            + " only to a node that has allowed it at its start")
+                    .formatted(node.get()));
+            addLocked(FaultSpec.parse("restart " + node.get()), force, UnaryOperator.identity());
         }
     }
 
     private void inject(Fault fault) throws InterruptedException {
         own.add(fault.id());
+        var before = store.effective();
         long version = store.change(all -> Stream.concat(all, Stream.of(fault)));
         try {
             if (fault.until() != Fault.FOREVER) {
                 lab.faultDaemon().ensureRunning();
             }
             awaitDaemon(version, node -> lab.driver().machineState(node).isDown());
-            processes.inject(fault);
+            processes.inject(fault, before);
         } catch (LabException | UncheckedIOException e) {
             if (!Thread.currentThread().isInterrupted()) {
                 rollBack(fault);

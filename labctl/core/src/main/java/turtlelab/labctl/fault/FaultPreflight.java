@@ -12,6 +12,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.quorum.Voters;
+import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.model.EffectiveFaults;
@@ -19,6 +20,7 @@ import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.TargetResolver;
+import turtlelab.labctl.lab.DiskTracer;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
@@ -61,6 +63,27 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                                 .thenComparing(affected::contains))
                         .toList(),
                 clients);
+    }
+
+    /** A target of this disk fault that has to restart first. Throws if the fault would be refused after that. */
+    Optional<String> findUntraceable(FaultSpec spec, boolean force) throws InterruptedException {
+        var untraceable = lab.spec().nodes().stream()
+                .filter(it -> new DiskTracer(lab, it).needsRestart())
+                .toList();
+        if (untraceable.isEmpty()) {
+            return Optional.empty();
+        }
+        var fault = resolver(spec).fault(spec, 0, active.now());
+        if (!force) {
+            checkQuorum(fault);
+        }
+        var target = untraceable.stream().filter(it -> fault.targets(it.name())).findFirst();
+        if (target.flatMap(lab::process).filter(NodeProcess::paused).isPresent()) {
+            throw LabException.refused(
+                    "%1$s has to restart before strace may attach, but is paused: run `labctl resume %1$s`"
+                            .formatted(target.orElseThrow().name()));
+        }
+        return target.map(NodeSpec::name);
     }
 
     private LabStatus awaitLeader() throws InterruptedException {

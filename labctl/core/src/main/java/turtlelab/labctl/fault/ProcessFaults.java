@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.fault.action.FaultActions;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.EffectiveFaults;
@@ -32,12 +34,31 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     /** A node whose disk has just failed takes a moment to exit. */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
-    void inject(Fault fault) throws InterruptedException {
+    /** A start takes dozens of syncs, so it may time out if each takes this long. */
+    private static final Duration STALL = Duration.ofSeconds(1);
+
+    void inject(Fault fault, EffectiveFaults others) throws InterruptedException {
+        var nodes = new ArrayList<>(nodesOf(fault));
+        if (!damages(fault.kind())) {
+            nodes.removeAll(poweredOff(others)); // like any stopped node, they have no process to signal
+        }
+        if (nodes.isEmpty() && !fault.nodes().isEmpty()) {
+            return;
+        }
         try {
-            fault.kind().action().inject(lab, nodesOf(fault), progress);
+            fault.kind().action().inject(lab, nodes, progress);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The nodes whose machines these faults keep off. */
+    private List<NodeSpec> poweredOff(EffectiveFaults faults) {
+        return lab.engine().isEtcdOnMachines()
+                ? faults.of(FaultKind.POWER_LOSS)
+                        .flatMap(it -> nodesOf(it).stream())
+                        .toList()
+                : List.of();
     }
 
     private List<NodeSpec> nodesOf(Fault fault) {
@@ -54,6 +75,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     Map<Fault, LabException> undo(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
         var failures = new HashMap<Fault, LabException>();
         try {
+            boot(releasedNodes(ended, rest, FaultKind.POWER_LOSS::equals));
             resumeOrRestart(ended, rest);
         } catch (LabException e) {
             record(
@@ -79,6 +101,13 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         faults.forEach(it -> failures.put(it, failure));
     }
 
+    private void boot(List<NodeSpec> nodes) {
+        if (!nodes.isEmpty() && lab.engine().isEtcdOnMachines() && lab.driver() instanceof VagrantDriver machines) {
+            nodes.forEach(it -> progress.stage(it.name(), "booting"));
+            machines.boot(nodes, DebugLog::trace);
+        }
+    }
+
     private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
         var released = releasedNodes(ended, rest, ProcessFaults::stops);
         var away = released.isEmpty()
@@ -101,8 +130,10 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
                         Duration.ofMillis(50),
                         () -> dead.stream().allMatch(it -> lab.process(it).isEmpty()));
         dead.removeIf(node -> lab.process(node).isPresent());
-        if (!rest.linkFaults().isEmpty() || !away.isEmpty()) {
-            InParallel.forEach(dead, lab::launch); // link faults may keep them unhealthy
+        boolean isStalled =
+                dead.stream().anyMatch(it -> rest.nodeFaults(it.name()).syncMillis() >= STALL.toMillis());
+        if (isStalled || !rest.linkFaults().isEmpty() || !away.isEmpty()) {
+            InParallel.forEach(dead, lab::launch); // the other faults may keep them unhealthy
         } else if (!dead.isEmpty()) {
             new StartAction(lab, progress, FaultActions.startTimeout(lab)).run(dead);
         }

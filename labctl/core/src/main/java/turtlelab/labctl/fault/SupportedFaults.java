@@ -7,8 +7,10 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.TargetResolver;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.TracingHost;
 
 /** The faults that a lab's driver and engine support. */
 public record SupportedFaults(LiveLab lab) {
@@ -21,11 +23,26 @@ public record SupportedFaults(LiveLab lab) {
         return has(DriverCapability.FIREWALL);
     }
 
+    /**
+     * Whether a random schedule may contain this fault. Those of etcd have no disk faults and no power loss, so that a
+     * seed gives the same schedule in every release, and on hosts with and without strace.
+     */
+    public boolean allowsAtRandom(FaultSpec spec) {
+        boolean needsTurtled = spec.kind().isDiskFault() || spec.kind() == FaultKind.POWER_LOSS;
+        return (!needsTurtled || lab.spec().engine() == Engine.TURTLED)
+                && unsupportedReason(spec).isEmpty();
+    }
+
     /** Why the running lab does not support this fault, and what would. */
     public Optional<String> unsupportedReason(FaultSpec spec) {
         var kind = spec.kind();
         if (resolver().namesClient(spec)) {
             return Optional.empty(); // their relays are on this host, with any driver
+        }
+        if (!supports(kind) && kind.isDiskFault()) {
+            return TracingHost.ofThisMachine()
+                    .findObstacle()
+                    .map(it -> spec.spelling() + " is not possible here; " + it);
         }
         if (!supports(kind)) {
             return Optional.of("%s is not possible with %s on the driver %s; it works with %s"

@@ -32,7 +32,7 @@ public record LabEngine(LiveLab live) {
         return lab.driver().equals(VagrantDriver.NAME) ? Platform.ofGuests() : Platform.ofHost();
     }
 
-    boolean isEtcdOnMachines() {
+    public boolean isEtcdOnMachines() {
         return live.driver() instanceof MachineDriver machines
                 && machines.unit().isEtcd();
     }
@@ -229,7 +229,7 @@ public record LabEngine(LiveLab live) {
             return JitSetting.apply(ProgramLocator.installed(live.spec()), live.folder(), true, System.getenv());
         }
         var conf = live.conf(node);
-        var command = prepareLaunch(node, conf);
+        var command = new DiskTracer(live, node).prepareLaunch(prepareLaunch(node, conf));
 
         var environment = new HashMap<>(command.environment());
         environment.putAll(live.faultDaemon().prepareLaunch(node, conf, live.placement(node)));

@@ -310,6 +310,9 @@ public final class LiveLab {
             throw LabException.unavailable("%s cannot be signalled: %s"
                     .formatted(node.name(), output.err().strip()));
         }
+        if (signal == Signal.KILL) {
+            new DiskTracer(this, node).detach(process.get());
+        }
         return true;
     }
 

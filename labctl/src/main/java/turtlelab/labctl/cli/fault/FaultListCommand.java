@@ -31,7 +31,7 @@ import turtlelab.labctl.teach.lesson.IncidentStore;
         footer = {"%nExamples:", "  labctl fault list", "  labctl fault list --kinds --engine etcd"})
 final class FaultListCommand implements Callable<Integer> {
     private static final String INCIDENT_NOTICE = "What the incident has broken is not listed."
-            + " `labctl fault heal KIND NODE` repairs a link or a clock that you can name.";
+            + " `labctl fault heal KIND NODE` repairs a link, a disk or a clock that you can name.";
 
     @Mixin
     private final LabOptions options = new LabOptions();

@@ -60,7 +60,7 @@ final class ScriptOptions {
     FaultScript script(String name, LabOptions lab) throws InterruptedException {
         var supported = new SupportedFaults(lab.existing());
         if (name.equals("power-cut") && !supported.supports(FaultKind.POWER_LOSS)) {
-            lab.session().streams().err().println("Only turtled can drop unsynced writes: running kill-all instead.");
+            lab.session().streams().err().println("etcd can lose power only on machines: running kill-all instead.");
             return script("kill-all", lab);
         }
         var script = name.equals(RandomScript.NAME)
@@ -84,10 +84,6 @@ final class ScriptOptions {
         if (!voters.hasQuorum()) { // the script of a stopped lab can still be shown
             voters = Voters.of(supported.lab().spec().nodes().size(), 0);
         }
-        return new RandomScript(
-                seed,
-                length(RandomScript.NAME).orElseThrow(),
-                voters,
-                it -> supported.unsupportedReason(it).isEmpty());
+        return new RandomScript(seed, length(RandomScript.NAME).orElseThrow(), voters, supported::allowsAtRandom);
     }
 }

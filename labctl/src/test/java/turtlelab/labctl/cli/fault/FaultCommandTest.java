@@ -92,7 +92,7 @@ class FaultCommandTest {
         assertThat(labctl("fault add delay all").err()).contains("but docker");
         assertThat(labctl("fault list --kinds").out())
                 .containsPattern("kill NODES .* yes")
-                .containsPattern("disk-full NODES .* no");
+                .containsPattern("power-loss NODES .* no");
     }
 
     @Test

@@ -9,7 +9,6 @@ import turtlelab.classroom.action.LabAction;
 import turtlelab.classroom.state.LabViewState;
 import turtlelab.common.host.UserShell;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.lab.Engine;
 
 /** A translator from page actions to labctl command lines. */
 record ActionCommands(LabViewState view, Function<String, String> endpoints) {
@@ -34,8 +33,8 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case PARTITION -> partition(List.of(params.getFirst().split(",", -1)));
             case DROP_INBOUND -> line("fault add isolate", node(params, 0), "--one-way", "in");
             case DROP_OUTBOUND -> line("fault add isolate", node(params, 0), "--one-way", "out");
-            case DISK_SLOW -> line("fault add disk-slow", turtled(params), FSYNC_LATENCY);
-            case DISK_FULL -> line("fault add disk-full", turtled(params));
+            case DISK_SLOW -> line("fault add disk-slow", node(params, 0), FSYNC_LATENCY);
+            case DISK_FULL -> line("fault add disk-full", node(params, 0));
             case HEAL -> line("fault heal", params.getFirst());
             case HEAL_ALL -> line("fault heal --all");
             case REMOVE -> line("ctl --endpoints", leaderUrl(), "member", "remove", id(params));
@@ -105,13 +104,6 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             throw LabException.invalid("the lab has no node " + name);
         }
         return name;
-    }
-
-    private String turtled(List<String> params) {
-        if (view.engine().equals(Engine.ETCD.id())) {
-            throw LabException.invalid("only turtled has disk faults, and this lab runs etcd");
-        }
-        return node(params, 0);
     }
 
     private String id(List<String> params) {

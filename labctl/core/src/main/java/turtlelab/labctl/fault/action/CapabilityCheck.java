@@ -20,6 +20,15 @@ final class CapabilityCheck {
         }
     }
 
+    static void requireTraceable(LiveLab lab, NodeSpec node) {
+        if (lab.hasLocalFiles(node)
+                && EndpointOwner.of(lab, node) instanceof EndpointOwner.StartedByHand(var process)) {
+            throw LabException.refused(("%s was started by hand, so labctl does not trace it:"
+                            + " end its process, %d, and run `labctl start`")
+                    .formatted(node.name(), process.pid()));
+        }
+    }
+
     static void require(LiveLab lab, DriverCapability capability) {
         var driver = lab.driver();
         if (!driver.capabilities().contains(capability)) {

@@ -5,6 +5,8 @@ import java.util.List;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.vagrant.VagrantDriver;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.Signal;
@@ -16,8 +18,19 @@ public final class FaultActions {
     public static final FaultAction KILL = (lab, nodes, _) -> kill(lab, nodes);
 
     public static final FaultAction CUT_POWER = (lab, nodes, _) -> {
+        if (lab.engine().isEtcdOnMachines() && lab.driver() instanceof VagrantDriver machines) {
+            machines.powerOff(nodes);
+            return;
+        }
         InParallel.forEach(nodes, node -> dropUnsyncedWrites(lab, node));
         kill(lab, nodes);
+    };
+
+    /** The fault daemon attaches strace only to an etcd that labctl has started. */
+    public static final FaultAction CHECK_TRACEABLE = (lab, nodes, _) -> {
+        if (lab.spec().engine() == Engine.ETCD) {
+            nodes.forEach(node -> CapabilityCheck.requireTraceable(lab, node));
+        }
     };
 
     public static final FaultAction PAUSE = (lab, nodes, _) -> {

@@ -39,6 +39,11 @@ final class NodeUpdater<T> {
          * failure.
          */
         boolean apply(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<T> wanted);
+
+        /** Whether the process shows that a fault which was applied to it has ended. */
+        default boolean hasLostState(LiveLab lab, NodeProcess daemon) {
+            return false;
+        }
     }
 
     private record Applied<T>(Optional<Long> pid, Optional<T> state) {}
@@ -53,7 +58,8 @@ final class NodeUpdater<T> {
         var before = applied.get(node);
         boolean staysHealthy = now.state().isEmpty()
                 && (before == null ? !inherits : before.state().isEmpty());
-        if (!staysHealthy && !now.equals(before) && injector.apply(lab, node, daemon, now.state())) {
+        boolean isLost = now.state().isPresent() && daemon.isPresent() && injector.hasLostState(lab, daemon.get());
+        if (!staysHealthy && (isLost || !now.equals(before)) && injector.apply(lab, node, daemon, now.state())) {
             applied.put(node, now);
         }
     }

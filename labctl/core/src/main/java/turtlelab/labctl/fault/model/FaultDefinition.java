@@ -50,7 +50,7 @@ final class FaultDefinition {
             case RELAY -> FaultRequirement.RELAY;
             case TERMINATE -> FaultRequirement.KILL;
             case SUSPEND -> FaultRequirement.PAUSE;
-            case CONTROL_SOCKET -> FaultRequirement.TURTLED;
+            case DISK_OR_CLOCK -> FaultRequirement.TURTLED;
             case DAMAGE, API -> FaultRequirement.NONE;
             case DNS -> FaultRequirement.NAME_SERVER;
         };

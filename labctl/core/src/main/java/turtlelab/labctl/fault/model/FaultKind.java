@@ -36,7 +36,7 @@ public enum FaultKind {
     KILL(define(Effect.TERMINATE, "NODES", "SIGKILL").with(Trait.ENDS_AT_START).injectedBy(FaultActions.KILL)),
     POWER_LOSS(define(Effect.TERMINATE, "NODES", "SIGKILL; unsynced writes are lost")
             .with(Trait.ENDS_AT_START, Trait.IRREVERSIBLE)
-            .needing(FaultRequirement.TURTLED)
+            .needing(FaultRequirement.TURTLED_OR_VAGRANT)
             .injectedBy(FaultActions.CUT_POWER)),
     RESTART(define(Effect.TERMINATE, "NODES", "SIGKILL and immediate restart")
             .with(Trait.INSTANT)
@@ -46,13 +46,19 @@ public enum FaultKind {
             .in(FaultUnit.SHARE)
             .labelled("cpu-throttle")
             .with(Trait.MAINTAINED)),
-    DISK_FULL(define(Effect.CONTROL_SOCKET, "NODES", "every write fails")
+    DISK_FULL(define(Effect.DISK_OR_CLOCK, "NODES", "every write fails")
+            .needing(FaultRequirement.TURTLED_OR_STRACE)
+            .injectedBy(FaultActions.CHECK_TRACEABLE)
             .with(Trait.FATAL)
             .onNodes(_ -> NodeFaults.FULL_DISK)),
-    DISK_SLOW(define(Effect.CONTROL_SOCKET, "NODES 200ms", "every sync takes longer")
+    DISK_SLOW(define(Effect.DISK_OR_CLOCK, "NODES 200ms", "every sync takes longer")
+            .needing(FaultRequirement.TURTLED_OR_STRACE)
+            .injectedBy(FaultActions.CHECK_TRACEABLE)
             .in(FaultUnit.TIME)
             .onNodes(it -> NodeFaults.ofSlowDisk((long) it))),
-    DISK_ERROR(define(Effect.CONTROL_SOCKET, "NODES", "every sync fails")
+    DISK_ERROR(define(Effect.DISK_OR_CLOCK, "NODES", "every sync fails")
+            .needing(FaultRequirement.TURTLED_OR_STRACE)
+            .injectedBy(FaultActions.CHECK_TRACEABLE)
             .with(Trait.FATAL)
             .onNodes(_ -> NodeFaults.FAILING_DISK)),
     WIPE(define(Effect.DAMAGE, "NODES", "killed; its data is deleted")
@@ -71,15 +77,15 @@ public enum FaultKind {
     MOVE_LEADER(define(Effect.API, "", "the leader hands over to another voter")
             .with(Trait.INSTANT)
             .injectedBy(FaultActions.MOVE_LEADER)),
-    CLOCK_OFFSET(define(Effect.CONTROL_SOCKET, "NODES +10m", "its wall clock is off")
+    CLOCK_OFFSET(define(Effect.DISK_OR_CLOCK, "NODES +10m", "its wall clock is off")
             .in(FaultUnit.OFFSET)
             .onNodes(it -> NodeFaults.ofClockOffset((long) it))),
-    CLOCK_JUMP(define(Effect.CONTROL_SOCKET, "NODES +1h", "its wall clock keeps jumping")
+    CLOCK_JUMP(define(Effect.DISK_OR_CLOCK, "NODES +1h", "its wall clock keeps jumping")
             .in(FaultUnit.OFFSET)
             .labelled("clock-strobe")
             .with(Trait.PERIODIC)
             .onNodes(it -> NodeFaults.ofClockOffset((long) it))),
-    CLOCK_DRIFT(define(Effect.CONTROL_SOCKET, "NODES +10%", "all its clocks run fast or slow")
+    CLOCK_DRIFT(define(Effect.DISK_OR_CLOCK, "NODES +10%", "all its clocks run fast or slow")
             .in(FaultUnit.DRIFT)
             .onNodes(it -> NodeFaults.ofClockRate(1 + it))),
     DNS_WRONG(define(Effect.DNS, "", "names resolve to a dead address")),
@@ -93,8 +99,8 @@ public enum FaultKind {
         RELAY,
         TERMINATE,
         SUSPEND,
-        /** By turtled's lab control socket. */
-        CONTROL_SOCKET,
+        /** By turtled's lab control socket, or for etcd's disk by strace. */
+        DISK_OR_CLOCK,
         DAMAGE,
         /** By a request to the cluster. */
         API,
@@ -153,6 +159,11 @@ public enum FaultKind {
         return effect() == Effect.DROP || effect() == Effect.RELAY;
     }
 
+    /** Whether it slows down or fails the disk of a running node. */
+    public boolean isDiskFault() {
+        return requirement() == FaultRequirement.TURTLED_OR_STRACE;
+    }
+
     boolean isPeriodic() {
         return has(Trait.PERIODIC);
     }
@@ -174,7 +185,7 @@ public enum FaultKind {
 
     /** Whether the fault daemon has to maintain it. */
     public boolean needsDaemon() {
-        return isLinkFault() || effect() == Effect.CONTROL_SOCKET || has(Trait.MAINTAINED);
+        return isLinkFault() || effect() == Effect.DISK_OR_CLOCK || has(Trait.MAINTAINED);
     }
 
     /** Whether it terminates its nodes' daemons, at once or at their next write. */

@@ -4,6 +4,7 @@ import java.util.function.Predicate;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.TracingHost;
 
 /** What a lab must offer for a fault: the test, and the same in words. */
 public enum FaultRequirement {
@@ -17,6 +18,14 @@ public enum FaultRequirement {
             "every driver but docker", lab -> has(lab, DriverCapability.RELAY) || has(lab, DriverCapability.NETEM)),
     RELAY("the drivers local and netns", lab -> has(lab, DriverCapability.RELAY)),
     TURTLED("the engine turtled", lab -> lab.spec().engine() == Engine.TURTLED),
+    TURTLED_OR_STRACE(
+            "the engine turtled, or etcd on Linux with strace",
+            lab -> TURTLED.isMetBy(lab)
+                    || lab.engine().isEtcdOnMachines()
+                    || TracingHost.ofThisMachine().findObstacle().isEmpty()),
+    TURTLED_OR_VAGRANT(
+            "the engine turtled, or etcd on machines (the driver vagrant)",
+            lab -> TURTLED.isMetBy(lab) || lab.engine().isEtcdOnMachines()),
     LOCAL_FILES(
             "the drivers local, netns and docker",
             lab -> lab.spec().nodes().stream().allMatch(lab::hasLocalFiles)),

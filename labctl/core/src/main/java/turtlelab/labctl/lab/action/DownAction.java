@@ -5,6 +5,7 @@ import java.util.List;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.DiskTracer;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.render.ProgressReporter;
@@ -29,7 +30,7 @@ public final class DownAction {
     public void run() throws InterruptedException {
         new KubeControlPlane(lab).remove();
         lab.faultDaemon().stop(); // first, or it might start what is stopped here
-        new StopAction(lab, progress, timeout).runOrKill(reachableNodes());
+        new StopAction(lab, progress, timeout).runOrKill(prepareStop());
         if (lab.driver().reservesAddresses()) {
             progress.note("removing the machines and waiting until they are gone");
         }
@@ -40,16 +41,19 @@ public final class DownAction {
         lab.folder().clear();
     }
 
-    /** The nodes with reachable machines; the other daemons are destroyed with their machines. */
-    private List<NodeSpec> reachableNodes() throws InterruptedException {
+    /**
+     * Ends the tracers, since a stalled disk holds up a shutdown. Returns the nodes with reachable machines; the other
+     * daemons are destroyed with their machines.
+     */
+    private List<NodeSpec> prepareStop() throws InterruptedException {
         var nodes = lab.spec().nodes();
-        var reachable = InParallel.map(nodes, this::reachable);
+        var reachable = InParallel.map(nodes, this::tryDetach);
         return nodes.stream().filter(node -> reachable.get(nodes.indexOf(node))).toList();
     }
 
-    private boolean reachable(NodeSpec node) {
+    private boolean tryDetach(NodeSpec node) {
         try {
-            var _ = lab.process(node);
+            lab.process(node).ifPresent(new DiskTracer(lab, node)::detach);
             return true;
         } catch (MachineLostException _) {
             progress.stage(node.name(), "unreachable");
