@@ -1,7 +1,7 @@
 title: The disk that everybody waits for
 goal: You can say when a slow disk slows a cluster down, and why it stays unnoticed until then.
 track: Failures and consistency
-needs: [turtled]
+needs: [disk-faults]
 minutes: 10
 after: deaf-turtle
 start:

@@ -16,6 +16,8 @@ public enum LessonRequirement {
     ETCD_UPGRADE("etcd-upgrade"),
     /** etcd 3.5 and 3.6, the first pair with a rolling downgrade. */
     ETCD_DOWNGRADE("etcd-downgrade"),
+    /** Disk faults, for which etcd on this host needs strace. */
+    DISK_FAULTS("disk-faults"),
     /** The v2 API. */
     V2("v2");
 

@@ -17,6 +17,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.TracingHost;
 import turtlelab.labctl.setting.EtcdFeature;
 import turtlelab.labctl.tools.ToolVersion;
 
@@ -94,6 +95,10 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         return switch (need) {
             case TURTLED -> target.engine() == Engine.TURTLED;
             case LOCAL -> true;
+            case DISK_FAULTS ->
+                !runsEtcd()
+                        || target.onMachines()
+                        || TracingHost.ofThisMachine().findObstacle().isEmpty();
             case RESTORE, REVISION_BUMP -> !runsEtcd() || realEtcdutl().isPresent();
             case KUBERNETES ->
                 Stream.of("kube-apiserver", "kubectl")
@@ -106,6 +111,9 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     private static String advice(LessonRequirement need) {
         return switch (need) {
             case TURTLED, LOCAL -> "it needs features that only turtled has: pass --engine turtled";
+            case DISK_FAULTS ->
+                "on etcd it needs Linux with strace, and the permission to trace:"
+                        + " install strace, or pass --engine turtled";
             case RESTORE -> "there is no etcdutl or etcdctl beside etcd: run `labctl tools install etcd`";
             case REVISION_BUMP ->
                 "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or --engine turtled";
