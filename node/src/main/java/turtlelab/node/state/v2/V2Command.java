@@ -71,6 +71,9 @@ public sealed interface V2Command {
 
     /** A precondition; a null {@code value} and an {@code index} of 0 are not checked. */
     record Condition(@Nullable String value, long index) {
+        /** Each failure copies what it quotes, on every member, and small requests can fail by the thousand. */
+        private static final int MAX_QUOTED_CHARS = 1024;
+
         /** The failed parts in etcd's format, {@code [given != actual]}; empty if all hold. */
         public String mismatch(String actualValue, long actualIndex) {
             var byValue = value == null || value.equals(actualValue) ? "" : part(value, actualValue);
@@ -81,7 +84,15 @@ public sealed interface V2Command {
         }
 
         private static String part(String given, String actual) {
-            return "[" + given + " != " + actual + "]";
+            return "[" + shorten(given) + " != " + shorten(actual) + "]";
+        }
+
+        private static String shorten(String value) {
+            if (value.length() <= MAX_QUOTED_CHARS) {
+                return value;
+            }
+            boolean splitsPair = Character.isLowSurrogate(value.charAt(MAX_QUOTED_CHARS));
+            return value.substring(0, splitsPair ? MAX_QUOTED_CHARS - 1 : MAX_QUOTED_CHARS) + "...";
         }
     }
 }

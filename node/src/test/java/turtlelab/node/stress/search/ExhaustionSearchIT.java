@@ -64,6 +64,7 @@ final class ExhaustionSearchIT {
                     .as("the buffers that the clients have leaked")
                     .isZero();
         } catch (AssertionError | Exception failure) {
+            addStep("FAILED: " + failure.getMessage()); // Maven reports failures only after the last seed
             for (var node : nodes) {
                 var log = node.log();
                 steps.add("A node's log ends with:\n" + log.substring(Math.max(0, log.length() - 1_500)));
