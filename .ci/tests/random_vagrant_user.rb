@@ -140,7 +140,7 @@ class RandomVagrantUserTest < Minitest::Test
   def follow_advice
     MAX_REPAIR_STAGES.times do
       output, result = attempt("labctl status --json", quiet: true)
-      cluster = JSON.parse(output).fetch("cluster")
+      cluster = JSON.parse(output).first.fetch("cluster")
       plan = cluster.fetch("plan", [])
       return demand("labctl status") if result.success? && plan.empty?
 
