@@ -73,6 +73,7 @@ public record DiskTracer(LiveLab lab, NodeSpec node) {
             return;
         }
         var args = new ArrayList<>(List.of("/bin/sh", "-c", readScript(), SCRIPT, String.valueOf(process.pid())));
+        args.add(String.valueOf(lab.driver().requestTimeout().multipliedBy(2).toSeconds()));
         args.addAll(options);
         var output = lab.driver().shell(node).run(ShellCommand.of(args));
         if (!output.succeeded()) {

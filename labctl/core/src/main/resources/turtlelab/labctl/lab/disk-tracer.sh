@@ -1,11 +1,14 @@
 #!/bin/sh
-# disk-tracer.sh PID [OPTION...]: leaves the process traced by an strace with these options, or by none without any.
+# disk-tracer.sh PID SECONDS [OPTION...]: leaves the process traced by an strace with these options, or by none if there
+# are no options. SECONDS limits each wait.
 #
 # It keeps no record. The kernel names the tracer of a process, and a variable in that tracer's environment marks it as
 # labctl's and holds its options. A tracer exits with its process. DiskTracer knows the exit codes.
+# shellcheck disable=SC2317 # await calls the conditions
 set -u
 pid=$1
-shift
+timeout=$2
+shift 2
 marker=TURTLE_DISK_FAULT
 options=$*
 cd / || exit
@@ -24,8 +27,8 @@ $(grep -sE '^(State|TracerPid|Threads):' "/proc/$1/status")
 END
 }
 
-await() { # COMMAND...: repeats it until it succeeds, for at least three seconds
-    deadline=$(($(date +%s) + 4))
+await() { # COMMAND...: repeats it until it succeeds
+    deadline=$(($(date +%s) + timeout))
     until "$@"; do
         [ "$(date +%s)" -lt "$deadline" ] || { "$@"; return; }
         sleep 0.01
@@ -37,10 +40,10 @@ has_exited() { read_status "$1"; [ "$state" = Z ]; }
 # The programs that launch etcd have its PID too, but only one thread.
 is_launched() { has_exited "$pid" || [ "$threads" -gt 1 ]; }
 
-# strace sleeps once it has attached to the threads and let them continue.
-has_settled() { # TRACER
-    has_exited "$1" || { [ "$state" = S ] && ! grep -qs '^TracerPid:.0$' "/proc/$pid"/task/*/status; }
-}
+is_attached() { ! grep -qs '^TracerPid:.0$' "/proc/$pid"/task/*/status; }
+
+# strace sleeps once it has let the threads continue. Until then, a paused process may seem to run.
+has_settled() { has_exited "$1" || { [ "$state" = S ] && is_attached; }; } # TRACER
 
 end_tracer() { # TRACER
     has_exited "$1" || kill -KILL "$1"
@@ -67,7 +70,8 @@ errors=$(mktemp) || exit
 trap 'rm -f "$errors"' EXIT
 setsid env "$marker=$options" strace -f -qq -o /dev/null -e signal=none "$@" -p "$pid" \
     </dev/null >/dev/null 2>"$errors" &
-if await has_settled $! && ! has_exited $!; then exit 0; fi
+await has_settled $! # the tracer of a busy node may never be seen asleep
+if is_attached && ! has_exited $!; then exit 0; fi
 end_tracer $!
 if has_exited "$pid"; then exit 0; fi # the fault has ended it already
 grep . "$errors" >&2 || echo "it has not attached to all threads" >&2

@@ -107,9 +107,8 @@ final class VagrantCli {
     void powerOff(List<NodeSpec> nodes) throws InterruptedException {
         var halt = ShellCommand.of(args("halt", "--force", nodes)).in(folder);
         InParallel.forEach(nodes, node -> machines().libvirtDomain(node).ifPresent(this::destroyDomain));
-        shell.expect(halt);
         nodes.forEach(ssh::disconnect);
-        nodes.forEach(machines()::forgetAccess);
+        shell.expect(halt);
         ssh.clearCache();
     }
 

@@ -94,8 +94,11 @@ public final class VagrantDriver implements MachineDriver {
 
     /** Cuts the power of these machines, which lose what they have not synced. */
     public void powerOff(List<NodeSpec> nodes) throws InterruptedException {
-        InParallel.forEach(nodes, node -> unit.syncInstallation(shell(node)));
-        vagrant.powerOff(nodes);
+        var running = nodes.stream().filter(it -> !machineState(it).isDown()).toList();
+        if (!running.isEmpty()) { // without names, vagrant would halt all machines
+            InParallel.forEach(running, node -> unit.syncInstallation(shell(node)));
+            vagrant.powerOff(running);
+        }
     }
 
     /** Boots those of these machines that are off. It starts no daemon. */

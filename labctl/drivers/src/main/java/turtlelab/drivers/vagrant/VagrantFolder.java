@@ -119,11 +119,6 @@ public record VagrantFolder(Path project) {
         }
     }
 
-    /** Deletes the SSH settings of a machine that is off, so that no command waits for it. Its boot writes them. */
-    void forgetAccess(NodeSpec node) {
-        machine(node).ifPresent(it -> FileTree.remove(it.resolve(SSH_CONFIG)));
-    }
-
     private Path variablesFile() {
         return project.resolve(".vagrant/turtlelab.json");
     }

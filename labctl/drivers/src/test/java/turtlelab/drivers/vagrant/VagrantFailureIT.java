@@ -179,7 +179,16 @@ class VagrantFailureIT {
         open().powerOff(List.of(TWO));
 
         assertThat(calls()).containsExactly("--connect qemu:///system destroy 1", "halt --force turtle2");
-        assertThatThrownBy(() -> open().sshArgs(TWO)).isInstanceOf(MachineLostException.class);
+    }
+
+    @Test
+    void aMachineThatIsOffHasNoPowerToLose() throws Exception {
+        Files.delete(boot().resolve("ssh-config"));
+        Files.writeString(folder.resolve(".vagrant/turtlelab.json"), "{}");
+
+        open().powerOff(List.of(TWO));
+
+        assertThat(bin.resolve("calls")).doesNotExist();
     }
 
     @Test
