@@ -16,6 +16,7 @@ import turtlelab.common.host.ProcSockets;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.process.BackgroundProcess;
+import turtlelab.features.process.OutputMarks;
 import turtlelab.features.process.ProcessGroup;
 import turtlelab.features.process.ProcessOutput;
 import turtlelab.features.timeline.FaultSpan;
@@ -45,6 +46,7 @@ public final class RunProcesses implements Ability, HasTeardown {
     private final List<String> unexpectedExits = new ArrayList<>();
     private Optional<Duration> lastFault = Optional.empty();
     private int lastFaultStep = -1;
+    private int lastInjectingStep = -1;
 
     public RunProcesses(ScenarioLabHolder holder, RunCommands commands) {
         this.holder = holder;
@@ -57,6 +59,15 @@ public final class RunProcesses implements Ability, HasTeardown {
 
     /** Starts a script in the background, with endpoints of its own. */
     public void start(String name, String script) {
+        start(name, script, new OutputMarks(holder.timeline(), name));
+    }
+
+    /** Starts a process again that a fault script has ended. Steps still see its earlier output. */
+    public void revive(String name) {
+        start(name, named(name).script(), named(name).marks());
+    }
+
+    private void start(String name, String script, OutputMarks marks) {
         if (isProcess(name)) {
             if (named(name).isRunning()) {
                 throw new IllegalStateException("%s is running already: use another name".formatted(name));
@@ -70,7 +81,7 @@ public final class RunProcesses implements Ability, HasTeardown {
         endOutage(name);
         locations.putIfAbsent(name, holder.warnings().location());
         synchronized (this) {
-            processes.put(name, new BackgroundProcess(name, client, shell, holder.timeline()));
+            processes.put(name, new BackgroundProcess(name, client, shell, holder.timeline(), marks));
         }
         named(name).requireStarted(START_CHECK);
     }
@@ -93,7 +104,7 @@ public final class RunProcesses implements Ability, HasTeardown {
         var group = expectExit(name);
         if (!group.terminate(BackgroundProcess.STOP_TIMEOUT)) {
             group.close();
-            throw group.outputFrom(0).failure(describeSlowStop(name));
+            throw group.outputView().failure(describeSlowStop(name));
         }
     }
 
@@ -102,14 +113,19 @@ public final class RunProcesses implements Ability, HasTeardown {
         expectExit(name).close();
     }
 
-    /** Kills the process if it runs, and starts its script again. */
+    /** Kills the process if it runs, and starts its script again with empty output. */
     public void restart(String name) {
+        killForRestart(name);
+        start(name, named(name).script());
+    }
+
+    /** Kills the process, unless a fault has ended it already. */
+    public void killForRestart(String name) {
         if (named(name).isRunning() || !outages.containsKey(name)) {
             kill(name);
         } else {
             markFault();
         }
-        start(name, named(name).script());
     }
 
     private ProcessGroup expectExit(String name) {
@@ -165,17 +181,26 @@ public final class RunProcesses implements Ability, HasTeardown {
         return now;
     }
 
-    /** Must precede each fault, for the steps about the output since then. */
+    /** Must precede each fault, for the steps about the output since then. Only the first fault of a step counts. */
     public void markFault() {
-        awaitOutput(processes.keySet());
-        markFault(holder.timeline().now());
+        if (lastInjectingStep != holder.warnings().stepNumber()) {
+            lastInjectingStep = holder.warnings().stepNumber();
+            awaitOutput(processes.keySet());
+            moveMarks(holder.timeline().now());
+        }
     }
 
     /** The same for a fault that began a moment ago. */
     public synchronized void markFault(Duration at) {
+        if (lastFaultStep != holder.warnings().stepNumber()) {
+            moveMarks(at);
+        }
+    }
+
+    private synchronized void moveMarks(Duration at) {
         if (lastFault.isEmpty() || lastFault.get().compareTo(at) < 0) {
             boolean beginsSeries = !followsFault();
-            processes.values().forEach(it -> it.markFault(at, beginsSeries));
+            processes.values().forEach(it -> it.marks().markFault(at, beginsSeries));
             lastFault = Optional.of(at);
             lastFaultStep = holder.warnings().stepNumber();
         }
@@ -192,7 +217,7 @@ public final class RunProcesses implements Ability, HasTeardown {
 
     public ProcessOutput outputSinceFault(String name) {
         var _ = lastFault();
-        return named(name).outputSinceFault();
+        return named(name).marks().sinceFault();
     }
 
     /** The exits that no step caused or checked, each with the location of the process's start. */

@@ -67,7 +67,7 @@ public final class BackgroundCheck implements AutoCloseable {
                 lane,
                 TimelineText.shorten(problem + ": " + run.output().strip().replace('\n', ' ')));
         if (!hasRecovered) {
-            var message = String.valueOf(run.outputFrom(0).failure(problem).getMessage());
+            var message = String.valueOf(run.outputView().failure(problem).getMessage());
             var first = firstFailure.orElse(new Failure(start, start, message));
             firstFailure = Optional.of(new Failure(first.from(), timeline.now(), first.message()));
         }

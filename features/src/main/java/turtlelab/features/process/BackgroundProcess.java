@@ -10,7 +10,7 @@ import turtlelab.features.base.Waits;
 import turtlelab.features.timeline.Timeline;
 import turtlelab.features.timeline.TimelineText;
 
-/** One run of a program that a scenario has started. Only {@link #markFault} may be called concurrently. */
+/** One run of a program that a scenario has started. Only its {@link #marks} may be used concurrently. */
 public final class BackgroundProcess {
     /** The shell's exit codes for a program that is not executable, or not found. */
     public static final List<Integer> NOT_STARTED = List.of(126, 127);
@@ -26,12 +26,12 @@ public final class BackgroundProcess {
     private final String script;
     private final ProcessGroup group;
     private final LineRecorder recorder;
-    private volatile long outputAtFault;
-    private volatile long outputAtSeries;
+    private final OutputMarks marks;
     private boolean isExitExpected;
 
     /** Starts a shell command. Takes the process's name in the scenario, and its name as a client of the lab. */
-    public BackgroundProcess(String name, String client, ShellScript shell, Timeline timeline) {
+    public BackgroundProcess(String name, String client, ShellScript shell, Timeline timeline, OutputMarks marks) {
+        this.marks = marks;
         this.name = name;
         this.client = client;
         this.script = shell.text();
@@ -59,19 +59,6 @@ public final class BackgroundProcess {
         return group.await(Duration.ZERO).isEmpty();
     }
 
-    /** Notes that a fault began at this recent time, and whether it is the first of several in consecutive steps. */
-    public void markFault(Duration at, boolean beginsSeries) {
-        outputAtFault = recorder.sizeAt(at);
-        if (beginsSeries) {
-            outputAtSeries = outputAtFault;
-        }
-    }
-
-    /** Its output since the first of the latest consecutive steps with faults. */
-    public ProcessOutput outputSinceFaultSeries() {
-        return group.outputFrom(outputAtSeries);
-    }
-
     /** Waits until the timeline has all that it printed before this time. */
     public void awaitOutputUntil(Duration time) {
         var deadline = Deadline.in(STOP_TIMEOUT, Clock.SYSTEM);
@@ -80,8 +67,8 @@ public final class BackgroundProcess {
         }
     }
 
-    public ProcessOutput outputSinceFault() {
-        return group.outputFrom(outputAtFault);
+    public OutputMarks marks() {
+        return marks;
     }
 
     /** Notes that a step ends it, or checks its exit. */
@@ -93,7 +80,7 @@ public final class BackgroundProcess {
     public void requireStarted(Duration limit) {
         var code = group.await(limit);
         if (code.isPresent() && NOT_STARTED.contains(code.getAsInt())) {
-            throw group.outputFrom(0)
+            throw group.outputView()
                     .failure("the process %s could not start its program (exit code %d)"
                             .formatted(name, code.getAsInt()));
         }

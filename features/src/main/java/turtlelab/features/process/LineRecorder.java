@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import turtlelab.features.timeline.Timeline;
 import turtlelab.features.timeline.TimelineEvent;
 
@@ -15,15 +13,12 @@ import turtlelab.features.timeline.TimelineEvent;
  */
 public final class LineRecorder implements OutputListener {
     private static final int MAX_LINE_BYTES = 1 << 20;
-    private static final int MAX_RECENT_READS = 4096;
 
     private final Timeline timeline;
     private final String process;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    /** The size of the output before each recent read, by the time of the read. */
-    private final NavigableMap<Duration, Long> sizes = new TreeMap<>();
-
-    private long size;
+    private final ProcessOutput output;
+    private byte previous = '\n';
     /** How much of an unfinished line is in the timeline already. */
     private int recordedBytes;
 
@@ -39,6 +34,7 @@ public final class LineRecorder implements OutputListener {
         readStart = timeline.now();
         readUntil = readStart;
         aliveAt = readStart;
+        output = TimelineOutput.since(readStart, timeline, process);
         timeline.addOfProcess(process, TimelineEvent.Kind.STARTED, readStart, "started: " + script);
     }
 
@@ -49,14 +45,11 @@ public final class LineRecorder implements OutputListener {
 
     @Override
     public synchronized void onRead(byte[] bytes) {
-        if (bytes.length > 0) {
-            sizes.putIfAbsent(timeline.now(), size);
-            size += bytes.length;
-            if (sizes.size() > MAX_RECENT_READS) {
-                sizes.pollFirstEntry();
-            }
-        }
         for (byte next : bytes) {
+            if (next == '\n' && previous == '\n') {
+                timeline.addOfProcess(process, TimelineEvent.Kind.OUTPUT, readUntil, "");
+            }
+            previous = next;
             if (next == '\n' || next == '\r') {
                 recordLine();
                 line.reset();
@@ -96,9 +89,8 @@ public final class LineRecorder implements OutputListener {
         return hasExited || readUntil.compareTo(time) >= 0;
     }
 
-    /** The number of bytes that had been read at this recent time. */
-    synchronized long sizeAt(Duration time) {
-        var next = sizes.ceilingEntry(time);
-        return next == null ? size : next.getValue();
+    @Override
+    public ProcessOutput output() {
+        return output;
     }
 }

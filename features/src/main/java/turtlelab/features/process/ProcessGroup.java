@@ -38,11 +38,12 @@ public final class ProcessGroup implements AutoCloseable {
 
     private final Process leader;
     private final ExitWatchdog watchdog;
-    private final OutputTail output = new OutputTail();
+    private final ProcessOutput output;
     private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
     private ProcessGroup(Process leader, OutputListener listener) {
         this.leader = leader;
+        this.output = listener.output();
         this.watchdog = ExitWatchdog.start(killCommand(Signal.KILL));
         Thread.ofPlatform().daemon().name("command-output").start(() -> follow(listener));
     }
@@ -54,7 +55,7 @@ public final class ProcessGroup implements AutoCloseable {
 
     /** Starts the command with only its own environment, and with stdout and stderr merged. */
     public static ProcessGroup start(ShellCommand command) {
-        return start(command, HostSystem.emptyInput(), OutputListener.NONE);
+        return start(command, HostSystem.emptyInput(), new OutputTail());
     }
 
     /** Starts a script in such a way that {@link #terminate} can end it gracefully. */
@@ -102,7 +103,6 @@ public final class ProcessGroup implements AutoCloseable {
                 listener.beforeRead();
                 isAlive = leader.isAlive();
                 var bytes = in.readNBytes(in.available());
-                output.write(bytes, 0, bytes.length);
                 listener.onRead(bytes);
                 if (bytes.length == 0) {
                     var _ = leader.waitFor(READ_INTERVAL);
@@ -175,19 +175,14 @@ public final class ProcessGroup implements AutoCloseable {
         return Waits.until(limit, exitCode::isDone) ? OptionalInt.of(exitCode.join()) : OptionalInt.empty();
     }
 
-    /** The last MiB that it has written. */
+    /** The end of what it has written. */
     public String output() {
         return output.text();
     }
 
-    /** A view of its output from this offset on. */
-    public ProcessOutput outputFrom(long offset) {
-        return new ProcessOutput(output, offset);
-    }
-
-    /** The number of bytes that it has written. */
-    public long outputSize() {
-        return output.size();
+    /** A view of its output, which grows while it writes. */
+    public ProcessOutput outputView() {
+        return output;
     }
 
     /** The command's process and its descendants. */

@@ -1,28 +1,18 @@
 package turtlelab.features.process;
 
-/** The output of a process from an offset on; it grows while the process writes. */
-public final class ProcessOutput {
-    private static final int SHOWN_CHARACTERS = 2000;
+import java.util.Optional;
 
-    private final OutputTail tail;
-    private final long offset;
+/** A view of a program's output from some point on; it grows while the program writes. */
+public interface ProcessOutput {
+    int SHOWN_CHARACTERS = 2000;
 
-    ProcessOutput(OutputTail tail, long offset) {
-        this.tail = tail;
-        this.offset = offset;
-    }
+    String text();
 
-    public String text() {
-        return tail.textFrom(offset);
-    }
-
-    /** Whether its beginning has been dropped. */
-    public boolean isTruncated() {
-        return tail.size() - offset > OutputTail.MAX_BYTES;
-    }
+    /** The limit that made a part of this output be dropped; empty if the output is complete. */
+    Optional<String> exceededLimit();
 
     /** A failure that shows the end of this output. */
-    public AssertionError failure(String problem) {
+    default AssertionError failure(String problem) {
         var text = text();
         var end = text.substring(Math.max(0, text.length() - SHOWN_CHARACTERS));
         return new AssertionError(problem + (end.isBlank() ? "; it printed nothing" : "; it printed:\n" + end));

@@ -53,7 +53,7 @@ public final class CommandSteps {
         var code = commands().run(script, limit);
         commands().recordLast();
         if (code.isEmpty()) {
-            throw commands().last().outputFrom(0).failure("the command was killed at its deadline");
+            throw commands().last().outputView().failure("the command was killed at its deadline");
         }
         if (code.getAsInt() != 0) {
             uncheckedFailure = Optional.of(theWarnings().location());
@@ -88,13 +88,13 @@ public final class CommandSteps {
     @Then("its output contains {string}")
     public void contains(String text) {
         uncheckedFailure = Optional.empty();
-        ProcessChecks.prints(commands().last().outputFrom(0), Duration.ZERO, text, 1);
+        ProcessChecks.prints(commands().last().outputView(), Duration.ZERO, text, 1);
     }
 
     @StepDoc(order = 8, value = "Fails also if the output exceeded 1 MiB.")
     @Then("its output does not contain {string}")
     public void doesNotContain(String text) {
-        ProcessChecks.doesNotPrint(commands().last().outputFrom(0), Duration.ZERO, text);
+        ProcessChecks.doesNotPrint(commands().last().outputView(), Duration.ZERO, text);
     }
 
     @StepDoc(order = 9, value = "Repeats the command until it exits with 0, as for an HTTP health check.")
@@ -106,7 +106,7 @@ public final class CommandSteps {
             if (!Waits.until(
                     limit,
                     () -> !end.isOver() && commands().run(script, end.left()).orElse(-1) == 0)) {
-                throw commands().last().outputFrom(0).failure("no run succeeded in time");
+                throw commands().last().outputView().failure("no run succeeded in time");
             }
         });
     }

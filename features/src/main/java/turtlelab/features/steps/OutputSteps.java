@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.process.ProcessOutput;
 import turtlelab.features.timeline.ProcessState;
-import turtlelab.features.timeline.StateInvariants;
 import turtlelab.features.timeline.TimelineText;
 
 /** Steps about what background processes print. */
@@ -31,7 +30,7 @@ public final class OutputSteps {
         scenario = current;
     }
 
-    @StepDoc(order = 1, value = "Searches its stdout and stderr since its start.")
+    @StepDoc(order = 1, value = "Searches its stdout and stderr since a step started or restarted it.")
     @Then("within {limit} the process {process} prints {string}")
     public void prints(Duration limit, String name, String text) {
         printsTimes(limit, name, text, 1);
@@ -80,7 +79,7 @@ public final class OutputSteps {
                 Pattern.compile(regex).asPredicate());
     }
 
-    @StepDoc(order = 7, value = "The text is not in its output so far.")
+    @StepDoc(order = 7, value = "The text is not in its output so far, also from before a fault script restarted it.")
     @Then("the process {process} has not printed {string}")
     public void hasNotPrinted(String name, String text) {
         processes().awaitOutput(List.of(name));
@@ -100,7 +99,8 @@ public final class OutputSteps {
         processes().awaitOutput(List.of(name));
         boolean followsFault = processes().followsFault();
         var process = processes().named(name).group();
-        ProcessChecks.doesNotPrint(process.outputFrom(process.outputSize()), length, text);
+        ProcessChecks.doesNotPrint(
+                processes().named(name).marks().since(theTimeline().now()), length, text);
         ProcessChecks.isRunning(process);
         if (followsFault && processes().outputSinceFault(name).text().contains(text)) {
             var problem = "%s printed \"%s\" after the fault began, but before this step".formatted(name, text);
@@ -131,11 +131,10 @@ public final class OutputSteps {
         if (!processes().named(name).isRunning()) {
             return false;
         }
-        var isIn = state.after(output(name).text());
-        if (isIn.isEmpty() && output(name).isTruncated()) { // the timeline reaches further back
-            return new StateInvariants(
-                            theTimeline(), List.of(name), state, theTimeline().now())
-                    .isAnyInState();
+        var ofThisRun = processes().named(name).group().outputView();
+        var isIn = state.after(ofThisRun.text());
+        if (isIn.isEmpty() && ofThisRun.exceededLimit().isPresent()) {
+            theTimeline().requireComplete(name, Duration.ZERO);
         }
         return isIn.orElse(false);
     }
@@ -149,7 +148,7 @@ public final class OutputSteps {
     }
 
     private static void warnIfOld(String name, String wanted, Predicate<String> isMatch) {
-        if (processes().named(name).outputSinceFaultSeries().text().lines().noneMatch(isMatch)) {
+        if (processes().named(name).marks().sinceFaultSeries().text().lines().noneMatch(isMatch)) {
             theWarnings()
                     .add(("the only match is from before the last fault: you probably mean"
                                     + " `the process %s prints %s since the last fault within ...`")
@@ -158,7 +157,7 @@ public final class OutputSteps {
     }
 
     private static ProcessOutput output(String name) {
-        return processes().named(name).group().outputFrom(0);
+        return processes().named(name).marks().sinceStart();
     }
 
     private static RunProcesses processes() {

@@ -13,7 +13,7 @@ final class ProcessChecks {
     private ProcessChecks() {}
 
     static void exitCode(ProcessGroup process, Duration limit, Matcher<Integer> expected) {
-        var output = process.outputFrom(0);
+        var output = process.outputView();
         Waits.inTime(limit, () -> {
             int code = process.await(limit).orElseThrow(() -> output.failure("it is still running"));
             if (!expected.matches(code)) {
@@ -25,7 +25,7 @@ final class ProcessChecks {
     static void isRunning(ProcessGroup process) {
         var code = process.await(Duration.ZERO);
         if (code.isPresent()) {
-            throw process.outputFrom(0).failure("it has exited with " + code.getAsInt());
+            throw process.outputView().failure("it has exited with " + code.getAsInt());
         }
     }
 
@@ -59,8 +59,9 @@ final class ProcessChecks {
         if (Waits.until(length, () -> output.text().contains(text))) {
             throw output.failure("the output contains \"%s\"".formatted(text));
         }
-        if (output.isTruncated()) {
-            throw output.failure("the output exceeds 1 MiB, so not all of it was searched");
+        var limit = output.exceededLimit();
+        if (limit.isPresent()) {
+            throw output.failure("the output exceeds %s, so not all of it was searched".formatted(limit.get()));
         }
     }
 }

@@ -205,7 +205,9 @@ public final class ScenarioHooks {
         var texts = FailureEvidence.of(lab.get(), scenario.getId(), endedAt);
         RunCommands.as(theOperator()).lastOutput().ifPresent(it -> texts.put("command.txt", it));
         for (var process : RunProcesses.as(theOperator()).all()) {
-            texts.put("process-" + process.name() + ".txt", process.group().output());
+            texts.put(
+                    "process-" + process.name() + ".txt",
+                    process.marks().sinceStart().text());
         }
         var folder = evidenceFolder(scenario);
         scenario.log(EXCERPT + new TimelineText(theTimeline()).excerpt(endedAt));

@@ -117,7 +117,8 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         } else if (spec.kind() == FaultKind.PAUSE) {
             processes.pause(process);
         } else {
-            processes.restart(process);
+            processes.killForRestart(process);
+            processes.revive(process);
         }
     }
 
@@ -126,7 +127,7 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         if (process.isRunning()) {
             processes.resume(name);
         } else {
-            processes.start(name, process.script());
+            processes.revive(name);
         }
     }
 

@@ -41,11 +41,6 @@ public record StateInvariants(Timeline timeline, List<String> processes, Process
         }
     }
 
-    /** Whether one of them is in the state now. */
-    public boolean isAnyInState() {
-        return findPeriods().stream().anyMatch(it -> it.end().isEmpty());
-    }
-
     private List<Period> findPeriods() {
         var periods = new ArrayList<Period>();
         for (var process : processes) {

@@ -71,8 +71,24 @@ public final class Timeline {
 
     /** Replaces the process's last event, an unfinished line of output, by a longer form of that line. */
     public synchronized void extendLine(String process, String text) {
-        addOfProcess(
-                process, TimelineEvent.Kind.OUTPUT, logOf(process).removeLast().earliest(), text);
+        var now = now();
+        var earliest = logOf(process).removeLast(now).earliest();
+        logOf(process).add(new TimelineEvent(eventCount++, earliest, now, TimelineEvent.Kind.OUTPUT, process, text));
+    }
+
+    /** The number of characters that all runs of this process had printed at this recent time. */
+    public synchronized long outputSizeAt(String process, Duration time) {
+        return logOf(process).outputSizeAt(time);
+    }
+
+    /** The kept output of this process after this number of characters. */
+    public synchronized String outputFrom(String process, long offset) {
+        return logOf(process).outputFrom(offset);
+    }
+
+    /** Whether all output of this process after this number of characters is kept. */
+    public synchronized boolean hasOutputFrom(String process, long offset) {
+        return logOf(process).hasOutputFrom(offset);
     }
 
     /** Notes that output of this process has just been left out. */
@@ -119,7 +135,7 @@ public final class Timeline {
     }
 
     /** Fails if events of this process since that time were discarded. */
-    synchronized void requireComplete(String process, Duration since) {
+    public synchronized void requireComplete(String process, Duration since) {
         var until = logOf(process).discardedUntil();
         if (until.isPresent() && until.get().compareTo(since) >= 0) {
             throw new AssertionError(

@@ -53,14 +53,14 @@ class ProcessGroupIT {
         try (var command = start("yes | head -c 3000000; echo end")) {
             assertThat(command.await(TIMEOUT)).hasValue(0);
             assertThat(command.output()).hasSize(OutputTail.MAX_BYTES).endsWith("y\nend\n");
-            assertThat(command.outputFrom(0).isTruncated()).isTrue();
+            assertThat(command.outputView().exceededLimit()).hasValue("1 MiB");
         }
     }
 
     private static ProcessGroup startApp(String script, String onTerm) {
         var environment = new HashMap<>(System.getenv());
         environment.put("APP", "trap '%s' TERM; echo up; while :; do sleep 0.1; done".formatted(onTerm));
-        var app = ProcessGroup.startSupervised(new ShellScript(script, environment, Path.of(".")), OutputListener.NONE);
+        var app = ProcessGroup.startSupervised(new ShellScript(script, environment, Path.of(".")), new OutputTail());
         assertThat(Waits.until(TIMEOUT, () -> app.output().contains("up"))).isTrue();
         return app;
     }

@@ -122,7 +122,7 @@ class TimelineTest {
         read(first, "lead");
         assertThatThrownBy(leaders()::requireNoOverlap).hasMessageContaining("not exercised");
         read(first, "ing");
-        assertThat(leaders().isAnyInState()).isTrue();
+        leaders().requireExactlyOne(timeline.now());
     }
 
     @Test
