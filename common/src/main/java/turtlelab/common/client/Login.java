@@ -10,10 +10,9 @@ public final class Login {
     /** A member's error for a login while authentication is off. */
     public static final String AUTH_DISABLED = "etcdserver: authentication is not enabled";
 
-    private static final Set<String> TOKEN_ERRORS = Set.of(
-            "etcdserver: invalid auth token",
-            "etcdserver: user name is empty",
-            "etcdserver: revision of auth store is old");
+    private static final String INVALID_TOKEN = "etcdserver: invalid auth token";
+    private static final String OLD_TOKEN = "etcdserver: revision of auth store is old";
+    private static final Set<String> TOKEN_ERRORS = Set.of(INVALID_TOKEN, "etcdserver: user name is empty", OLD_TOKEN);
 
     private final String user;
     private final String password;
@@ -33,6 +32,11 @@ public final class Login {
     /** Whether a request was rejected for its token. It was not applied, so it may be resent. */
     public static boolean isTokenError(@Nullable String error) {
         return error != null && TOKEN_ERRORS.contains(error);
+    }
+
+    /** Whether a text has the error for a token that was sent, and is no longer valid. */
+    public static boolean isTokenRefusal(String text) {
+        return text.contains(INVALID_TOKEN) || text.contains(OLD_TOKEN);
     }
 
     /** Whether authentication is on, and the request had no credentials that allow it. */

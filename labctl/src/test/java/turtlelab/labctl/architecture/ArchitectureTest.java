@@ -33,7 +33,12 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void onlyBenchAndAotTrainingUseGrpc() {
-        LAYERS.only(List.of("bench", "aot"), "turtlelab.api..", "io.grpc..").check(LAYERS.classes());
+        LAYERS.only(List.of("bench", "aot"), "io.grpc..").check(LAYERS.classes());
+    }
+
+    @Test
+    void theSchemaIsAlsoUsedToDecodeClientTraffic() {
+        LAYERS.only(List.of("bench", "aot", "fault.traffic"), "turtlelab.api..").check(LAYERS.classes());
     }
 
     @Test

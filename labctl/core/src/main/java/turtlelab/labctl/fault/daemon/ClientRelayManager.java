@@ -18,6 +18,7 @@ import turtlelab.labctl.fault.relay.LinkFaultTable;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.Relay;
 import turtlelab.labctl.fault.relay.RelayLink;
+import turtlelab.labctl.fault.traffic.TrafficRecorder;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A manager of one relay per named client and node; a dead node's endpoints refuse connections. */
@@ -25,6 +26,7 @@ final class ClientRelayManager {
     private static final int BACKLOG = 128;
 
     private final MessageHoldQueue holdQueue;
+    private final TrafficRecorder traffic;
 
     /** Apart from the nodes' table, since no firewall sees these links. */
     private final LinkFaultTable faultTable = new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
@@ -34,7 +36,8 @@ final class ClientRelayManager {
 
     private boolean hasStartingNodes;
 
-    ClientRelayManager(MessageHoldQueue holdQueue) {
+    ClientRelayManager(MessageHoldQueue holdQueue, TrafficRecorder traffic) {
+        this.traffic = traffic;
         this.holdQueue = holdQueue;
     }
 
@@ -48,6 +51,9 @@ final class ClientRelayManager {
         var clients = new ClientEndpoints(lab);
         hasStartingNodes = false;
         var wanted = clients.all();
+        var names =
+                wanted.stream().map(ClientEndpoints.Endpoint::client).distinct().toList();
+        traffic.retainClients(names);
         faultTable.set(effective.linkFaults());
         var due = resets.takeDue(effective);
         open.values().forEach(it -> it.reset(due));
@@ -105,7 +111,8 @@ final class ClientRelayManager {
                 _ -> link(endpoint),
                 faultTable,
                 holdQueue,
-                () -> clients.markUsed(endpoint.client()));
+                () -> clients.markUsed(endpoint.client()),
+                () -> traffic.tap(link(endpoint)));
     }
 
     private static RelayLink link(ClientEndpoints.Endpoint endpoint) {

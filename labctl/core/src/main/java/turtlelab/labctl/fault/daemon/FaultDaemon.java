@@ -22,6 +22,7 @@ import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
+import turtlelab.labctl.fault.traffic.TrafficRecorder;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
@@ -59,9 +60,10 @@ public final class FaultDaemon {
                         new NodeUpdater<>(new NodeFaultClient(), inherited)),
                 Clock.SYSTEM);
         relayManager = new RelayManager(nodes.processes(), holdQueue);
-        clientRelays = new ClientRelayManager(holdQueue);
+        var traffic = new TrafficRecorder(FaultStore::now);
+        clientRelays = new ClientRelayManager(holdQueue, traffic);
         try {
-            RelayControlHandler.open(lab.faultDaemon(), holdQueue, timer);
+            RelayControlHandler.open(lab.faultDaemon(), holdQueue, timer, traffic);
         } catch (IOException e) { // relays still work, at normal speed and unobserved
             log(e);
         }

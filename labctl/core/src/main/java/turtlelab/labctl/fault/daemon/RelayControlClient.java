@@ -10,9 +10,14 @@ import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
+import turtlelab.labctl.fault.traffic.ClientState;
+import turtlelab.labctl.fault.traffic.TrafficLog;
+import turtlelab.labctl.fault.traffic.TrafficRecorder;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 
-/** A client of the {@link MessageHoldQueue} in a lab's fault daemon. Not thread-safe. */
+/**
+ * A client of the {@link MessageHoldQueue} and the {@link TrafficRecorder} in a lab's fault daemon. Not thread-safe.
+ */
 public final class RelayControlClient implements Closeable {
 
     static final String STATE = "state";
@@ -21,6 +26,9 @@ public final class RelayControlClient implements Closeable {
     static final String DELIVER = "go";
     static final String DROP = "lose";
     static final String POLL_TRAFFIC = "news";
+    static final String CLIENT_STATE = "client-state";
+    static final String CLIENT_EVENTS = "client-events";
+    static final String FORGET_SESSION = "forget-session";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -73,6 +81,22 @@ public final class RelayControlClient implements Closeable {
         }
         connection.send(POLL_TRAFFIC);
         return connection.receive(TrafficObserver.Update.class, TIMEOUT);
+    }
+
+    public ClientState readClient(String name) throws IOException {
+        connection.send(CLIENT_STATE + " " + name);
+        return connection.receive(ClientState.class, TIMEOUT);
+    }
+
+    /** Reads the named clients' next events after the one with this number. */
+    public TrafficLog.Page readClientEvents(long after) throws IOException {
+        connection.send(CLIENT_EVENTS + " " + after);
+        return connection.receive(TrafficLog.Page.class, TIMEOUT);
+    }
+
+    /** As {@link TrafficRecorder#forgetSession}. */
+    public void forgetSession(String client) throws IOException {
+        send(FORGET_SESSION + " " + client);
     }
 
     private Response send(String request) throws IOException {

@@ -12,28 +12,33 @@ import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
+import turtlelab.labctl.fault.traffic.TrafficRecorder;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 
-/** The fault daemon's handler for one control connection: clock speed and relayed messages. */
+/** The fault daemon's handler for one control connection: clock speed, relayed messages and client traffic. */
 final class RelayControlHandler implements ControlSocketServer.Handler {
 
     private final MessageHoldQueue holdQueue;
     private final ReconcileTimer timer;
+    private final TrafficRecorder traffic;
     private final ChangeSignal.Listener news;
     private TrafficObserver.@Nullable Subscription subscription;
 
-    private RelayControlHandler(MessageHoldQueue holdQueue, ReconcileTimer timer) {
+    private RelayControlHandler(MessageHoldQueue holdQueue, ReconcileTimer timer, TrafficRecorder traffic) {
         this.timer = timer;
+        this.traffic = traffic;
         this.holdQueue = holdQueue;
         news = holdQueue.observer().news().listen();
     }
 
     /** Serves on the fault daemon's socket until the daemon exits. */
-    static void open(FaultDaemonProcess daemon, MessageHoldQueue holdQueue, ReconcileTimer timer) throws IOException {
+    static void open(
+            FaultDaemonProcess daemon, MessageHoldQueue holdQueue, ReconcileTimer timer, TrafficRecorder traffic)
+            throws IOException {
         ControlSocketServer.open(
                 "relay-control",
                 new LabSocket(daemon.path()).listen(),
-                () -> new RelayControlHandler(holdQueue, timer));
+                () -> new RelayControlHandler(holdQueue, timer, traffic));
     }
 
     @Override
@@ -47,15 +52,23 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
             return ControlConnection.encode(pollTraffic());
         }
         try {
-            return ControlConnection.encode(
-                    new RelayControlClient.Response(execute(request.split(" ", -1)), holdQueue.state()));
+            return ControlConnection.encode(respond(request.split(" ", -1)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return ControlSocketServer.NOT_UNDERSTOOD;
         }
     }
 
+    private Record respond(String[] args) {
+        return switch (args[0]) {
+            case RelayControlClient.CLIENT_STATE -> traffic.stateOf(args[1]);
+            case RelayControlClient.CLIENT_EVENTS -> traffic.readAfter(Long.parseLong(args[1]));
+            default -> new RelayControlClient.Response(execute(args), holdQueue.state());
+        };
+    }
+
     private boolean execute(String[] args) {
         switch (args[0]) {
+            case RelayControlClient.FORGET_SESSION -> traffic.forgetSession(args[1]);
             case RelayControlClient.STATE -> {}
             case RelayControlClient.SET_SPEED -> holdQueue.set(ClockSpeed.valueOf(args[1]), nanos(args[2]));
             case RelayControlClient.FAST_FORWARD -> holdQueue.fastForward(nanos(args[1]), Long.parseLong(args[2]));

@@ -28,6 +28,11 @@ public final class LinkFaultTable {
         }
     }
 
+    /** Makes the connections that hold bytes back look at their taps again. */
+    public void wakeConnections() {
+        changes.signal();
+    }
+
     ChangeSignal changes() {
         return changes;
     }

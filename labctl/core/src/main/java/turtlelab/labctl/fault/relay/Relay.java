@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A TCP proxy that listens on a node's port and forwards every connection to its real address. */
 public final class Relay implements AutoCloseable {
@@ -21,6 +22,7 @@ public final class Relay implements AutoCloseable {
     private final LinkFaultTable faultTable;
     private final MessageHoldQueue holdQueue;
     private final Runnable onData;
+    private final Supplier<ConnectionTap> taps;
     private final Set<RelayConnection> connections = ConcurrentHashMap.newKeySet();
 
     /**
@@ -35,17 +37,19 @@ public final class Relay implements AutoCloseable {
             Function<InetSocketAddress, RelayLink> links,
             LinkFaultTable faultTable,
             MessageHoldQueue holdQueue) {
-        this(listener, upstream, links, faultTable, holdQueue, () -> {});
+        this(listener, upstream, links, faultTable, holdQueue, () -> {}, () -> ConnectionTap.NONE);
     }
 
-    /** The same with a hook that runs when a connection brings its first bytes. */
+    /** The same with a hook that runs when a connection brings its first bytes, and a tap for each connection. */
     public Relay(
             ServerSocketChannel listener,
             InetSocketAddress upstream,
             Function<InetSocketAddress, RelayLink> links,
             LinkFaultTable faultTable,
             MessageHoldQueue holdQueue,
-            Runnable onData) {
+            Runnable onData,
+            Supplier<ConnectionTap> taps) {
+        this.taps = taps;
         this.onData = onData;
         this.listener = listener;
         this.upstream = upstream;
@@ -76,7 +80,7 @@ public final class Relay implements AutoCloseable {
             return;
         }
         var address = (InetSocketAddress) client.getRemoteAddress();
-        var connection = new RelayConnection(client, () -> links.apply(address), onData);
+        var connection = new RelayConnection(client, () -> links.apply(address), onData, taps.get());
         connections.add(connection);
         Thread.ofPlatform().daemon().name("relay-downstream").start(() -> serve(connection));
     }

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -23,9 +24,13 @@ final class RelayConnection {
     private final SocketChannel node;
     private final Supplier<RelayLink> linkResolver;
     private final Runnable onData;
+    private final ConnectionTap tap;
+    private ConnectionTap.@Nullable Side closer;
     private @Nullable RelayLink link;
 
-    RelayConnection(SocketChannel client, Supplier<RelayLink> linkResolver, Runnable onData) throws IOException {
+    RelayConnection(SocketChannel client, Supplier<RelayLink> linkResolver, Runnable onData, ConnectionTap tap)
+            throws IOException {
+        this.tap = tap;
         this.onData = onData;
         this.client = client;
         this.linkResolver = linkResolver;
@@ -51,7 +56,7 @@ final class RelayConnection {
                 node.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             }
             node.socket().connect(target, CONNECT_TIMEOUT_MILLIS);
-            var pump = new RelayPump(client, node, this::link, faultTable);
+            var pump = new RelayPump(client, node, this::link, faultTable, new Direction(ConnectionTap.Side.CLIENT));
             var interceptor = new FrameInterceptor(pump, this::link, holdQueue);
             var upstream = Thread.ofPlatform().daemon().name("relay-upstream").start(() -> pump(pump, interceptor));
             pumpDownstream(faultTable, holdQueue.observer(), interceptor);
@@ -59,6 +64,8 @@ final class RelayConnection {
             return true;
         } catch (IOException | InterruptedException e) { // both sides see the connection close
             return !(e instanceof ConnectException);
+        } finally {
+            tap.close(noteCloser(ConnectionTap.Side.CLIENT));
         }
     }
 
@@ -66,7 +73,7 @@ final class RelayConnection {
     private void pumpDownstream(LinkFaultTable faultTable, TrafficObserver observer, FrameInterceptor upstream)
             throws IOException, InterruptedException {
         Supplier<RelayLink> back = () -> link().reversed();
-        var pump = new RelayPump(node, client, back, faultTable);
+        var pump = new RelayPump(node, client, back, faultTable, new Direction(ConnectionTap.Side.NODE));
         var meter = observer.meter(back);
         try {
             pump.run(bytes -> {
@@ -90,11 +97,46 @@ final class RelayConnection {
 
     /** Resets the connection; bytes in flight are lost. */
     void reset() {
+        tap.close(noteCloser(ConnectionTap.Side.RELAY));
         try (client;
                 node) {
             client.socket().setSoLinger(true, 0);
         } catch (IOException _) { // already closed
             return;
+        }
+    }
+
+    /** Returns the side that has ended the connection first. */
+    private synchronized ConnectionTap.Side noteCloser(ConnectionTap.Side side) {
+        if (closer == null) {
+            closer = side;
+        }
+        return closer;
+    }
+
+    private final class Direction implements RelayPump.Owner {
+        private final ConnectionTap.Side sender;
+
+        Direction(ConnectionTap.Side sender) {
+            this.sender = sender;
+        }
+
+        @Override
+        public boolean isSilent() {
+            return tap.isSilent();
+        }
+
+        @Override
+        public void admit(ByteBuffer bytes) throws IOException {
+            if (!tap.admit(sender, bytes)) {
+                reset();
+                throw new IOException("a fault has reset the connection");
+            }
+        }
+
+        @Override
+        public void onSenderClosed() {
+            noteCloser(sender);
         }
     }
 }

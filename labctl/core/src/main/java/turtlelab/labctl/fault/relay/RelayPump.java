@@ -30,6 +30,7 @@ final class RelayPump implements RelaySink {
     private final SocketChannel to;
     private final Supplier<RelayLink> link;
     private final LinkFaultTable faultTable;
+    private final Owner owner;
     private final BlockingQueue<Packet> queue = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW);
     private volatile @Nullable Thread writer;
@@ -45,8 +46,19 @@ final class RelayPump implements RelaySink {
         default void close() {}
     }
 
+    /** The connection of a pump, as one direction sees it. */
+    interface Owner {
+        boolean isSilent();
+
+        /** Throws if these bytes must not be delivered. */
+        void admit(ByteBuffer bytes) throws IOException;
+
+        void onSenderClosed();
+    }
+
     /** The link is resolved lazily, because identifying the sender is expensive. */
-    RelayPump(SocketChannel from, SocketChannel to, Supplier<RelayLink> link, LinkFaultTable faultTable) {
+    RelayPump(SocketChannel from, SocketChannel to, Supplier<RelayLink> link, LinkFaultTable faultTable, Owner owner) {
+        this.owner = owner;
         this.from = from;
         this.to = to;
         this.link = link;
@@ -67,7 +79,7 @@ final class RelayPump implements RelaySink {
         var bytes = ByteBuffer.allocate(BUFFER);
         try {
             try (handler) {
-                for (boolean isFirst = true; from.read(bytes.clear()) >= 0; isFirst = false) {
+                for (boolean isFirst = true; read(bytes); isFirst = false) {
                     if (isFirst) {
                         onData.run();
                     }
@@ -82,6 +94,19 @@ final class RelayPump implements RelaySink {
         } finally {
             if (writer != null) {
                 writer.interrupt();
+            }
+        }
+    }
+
+    /** Returns false at the end of the stream. */
+    private boolean read(ByteBuffer bytes) throws IOException {
+        boolean isOpen = false;
+        try {
+            isOpen = from.read(bytes.clear()) >= 0;
+            return isOpen;
+        } finally {
+            if (!isOpen) {
+                owner.onSenderClosed();
             }
         }
     }
@@ -105,11 +130,14 @@ final class RelayPump implements RelaySink {
 
     @Override
     public LinkFaults faults() {
+        if (owner.isSilent()) {
+            return LinkFaults.CUT;
+        }
         return faultTable.isEmpty() ? LinkFaults.NONE : faultTable.get(link.get());
     }
 
     private boolean isHealthy() {
-        return faultTable.isEmpty() || faultTable.get(link.get()).equals(LinkFaults.NONE);
+        return faults().equals(LinkFaults.NONE);
     }
 
     private void acquireWindow(int bytes) throws IOException, InterruptedException {
@@ -148,7 +176,7 @@ final class RelayPump implements RelaySink {
     private void await(long dueNanos) throws InterruptedException {
         var changes = faultTable.changes().listen();
         while (!isHealthy()) {
-            long left = faultTable.get(link.get()).cut()
+            long left = faults().cut()
                     ? ChangeWaiter.RESYNC_INTERVAL.toNanos()
                     : dueNanos - faultTable.time().nanos();
             if (left <= 0) {
@@ -159,6 +187,7 @@ final class RelayPump implements RelaySink {
     }
 
     private void write(ByteBuffer bytes) throws IOException {
+        owner.admit(bytes);
         while (bytes.hasRemaining()) {
             to.write(bytes);
         }

@@ -1,0 +1,56 @@
+package turtlelab.labctl.fault.traffic;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+
+/**
+ * The keys of a request. Each character stands for one byte, so that the strings sort as etcd's keys do. Only the
+ * beginning of a long key is kept, and keys that differ after it count as the same.
+ *
+ * @param end as etcd's {@code range_end}: empty for one key, and a zero byte for no end
+ */
+public record KeyRange(String key, String end) {
+    private static final int MAX_BYTES = 256;
+    private static final String NO_END = "\0";
+
+    static KeyRange of(ByteString key, ByteString end) {
+        return new KeyRange(toCharacters(key), toCharacters(end));
+    }
+
+    static KeyRange of(ByteString key) {
+        return of(key, ByteString.EMPTY);
+    }
+
+    private static String toCharacters(ByteString bytes) {
+        return bytes.substring(0, Math.min(bytes.size(), MAX_BYTES)).toString(ISO_8859_1);
+    }
+
+    public boolean contains(String text) {
+        var other = toCharacters(ByteString.copyFromUtf8(text));
+        return other.equals(key) || (other.compareTo(key) > 0 && (end.equals(NO_END) || other.compareTo(end) < 0));
+    }
+
+    /** Whether some key with this prefix is in the range. */
+    public boolean overlaps(String prefix) {
+        return contains(prefix) || key.startsWith(toCharacters(ByteString.copyFromUtf8(prefix)));
+    }
+
+    /** The range as text, in which a prefix ends with an asterisk. */
+    public String describe() {
+        if (end.isEmpty()) {
+            return toText(key);
+        }
+        if (end.equals(NO_END)) {
+            return key.equals(NO_END) ? "*" : toText(key) + " and later keys";
+        }
+        int last = key.length() - 1;
+        boolean isPrefix = last >= 0 && end.equals(key.substring(0, last) + (char) (key.charAt(last) + 1));
+        return toText(key) + (isPrefix ? "*" : " up to " + toText(end));
+    }
+
+    private static String toText(String characters) {
+        return TrafficEvent.shortenKey(new String(characters.getBytes(ISO_8859_1), UTF_8));
+    }
+}

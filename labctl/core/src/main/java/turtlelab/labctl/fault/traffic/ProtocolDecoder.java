@@ -1,0 +1,28 @@
+package turtlelab.labctl.fault.traffic;
+
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.Collection;
+
+/** A decoder of both directions of one connection. Its reads throw an unchecked exception if it cannot follow. */
+interface ProtocolDecoder {
+    int MAX_HEADER_BYTES = 64 << 10;
+
+    void readFromClient(byte[] bytes);
+
+    void readFromNode(byte[] bytes);
+
+    /** The calls that have not ended. */
+    Collection<CallDecoder> calls();
+
+    /** The memory that it holds apart from its calls. */
+    long retainedBytes();
+
+    /** A channel that runs one of Netty's decoders on heap buffers, so that it can be dropped without being closed. */
+    static EmbeddedChannel embed(ChannelHandler decoder) {
+        var channel = new EmbeddedChannel(decoder);
+        channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
+        return channel;
+    }
+}

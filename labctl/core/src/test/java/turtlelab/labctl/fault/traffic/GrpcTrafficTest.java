@@ -1,0 +1,148 @@
+package turtlelab.labctl.fault.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import turtlelab.api.Event;
+import turtlelab.api.KeyValue;
+import turtlelab.api.PutRequest;
+import turtlelab.api.PutResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.WatchCreateRequest;
+import turtlelab.api.WatchRequest;
+import turtlelab.api.WatchResponse;
+import turtlelab.labctl.fault.relay.ConnectionTap.Side;
+
+class GrpcTrafficTest extends TrafficFixture {
+
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final int END_HEADERS = 4;
+
+    private final Map<Side, DefaultHttp2HeadersEncoder> encoders =
+            Map.of(Side.CLIENT, new DefaultHttp2HeadersEncoder(), Side.NODE, new DefaultHttp2HeadersEncoder());
+
+    @BeforeEach
+    void greet() {
+        sendFrame(Side.NODE, Http2FrameTypes.SETTINGS, 0, 0, new byte[0]);
+        send(Side.CLIENT, ByteBufUtil.getBytes(Http2CodecUtil.connectionPrefaceBuf()));
+    }
+
+    private void sendFrame(Side sender, byte type, int flags, int stream, byte[] body) {
+        var frame = Unpooled.buffer()
+                .writeMedium(body.length)
+                .writeByte(type)
+                .writeByte(flags)
+                .writeInt(stream)
+                .writeBytes(body);
+        assertThat(send(sender, ByteBufUtil.getBytes(frame))).isTrue();
+    }
+
+    private void sendHeaders(Side sender, int stream, int flags, Http2Headers headers) throws Exception {
+        var block = Unpooled.buffer();
+        encoders.get(sender).encodeHeaders(stream, headers, block);
+        sendFrame(sender, Http2FrameTypes.HEADERS, flags, stream, ByteBufUtil.getBytes(block));
+    }
+
+    private void open(int stream, String method) throws Exception {
+        sendHeaders(
+                Side.CLIENT,
+                stream,
+                END_HEADERS,
+                new DefaultHttp2Headers().path("/etcdserverpb." + method).add("content-type", "application/grpc"));
+    }
+
+    private void sendMessage(Side sender, int stream, Message.Builder message) {
+        var body = message.build().toByteArray();
+        sendFrame(
+                sender,
+                Http2FrameTypes.DATA,
+                0,
+                stream,
+                ByteBuffer.allocate(5).putInt(1, body.length).array());
+        sendFrame(sender, Http2FrameTypes.DATA, 0, stream, body);
+    }
+
+    private void watch(long id, long start) {
+        var create = WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(start);
+        sendMessage(Side.CLIENT, 1, WatchRequest.newBuilder().setCreateRequest(create));
+        sendMessage(
+                Side.NODE,
+                1,
+                WatchResponse.newBuilder()
+                        .setCreated(true)
+                        .setWatchId(id)
+                        .setHeader(ResponseHeader.newBuilder().setRevision(8)));
+    }
+
+    @Test
+    void watchesAreFollowedFromTheirCreationToTheirEnd() throws Exception {
+        open(1, "Watch/Watch");
+        watch(0, 0);
+        watch(1, 3);
+        sendMessage(Side.NODE, 1, WatchResponse.newBuilder().setWatchId(1).setCompactRevision(6));
+        var event = Event.newBuilder().setKv(KeyValue.newBuilder().setKey(KEY).setModRevision(9));
+        sendMessage(Side.NODE, 1, WatchResponse.newBuilder().addEvents(event));
+        tap.close(Side.RELAY);
+
+        assertThat(lines())
+                .containsExactly(
+                        "WATCH_CREATED watch k from now: created at revision 8",
+                        "WATCH_CREATED watch k from revision 3: created at revision 8",
+                        "WATCH_COMPACTED watch k: cancelled, since the history before revision 6 is compacted",
+                        "WATCH_EVENTS watch k: PUT k at revision 9",
+                        "WATCH_BROKEN watch k: the connection was reset");
+        assertThat(recorder.stateOf("app").watches()).isEmpty();
+    }
+
+    @Test
+    void interleavedCallsGetTheirOwnResults() throws Exception {
+        for (int stream : List.of(1, 3, 5)) {
+            open(stream, "KV/Put");
+            sendMessage(Side.CLIENT, stream, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + stream)));
+        }
+        sendHeaders(
+                Side.NODE,
+                3,
+                END_HEADERS | 1,
+                new DefaultHttp2Headers()
+                        .add("grpc-status", "16")
+                        .add("grpc-message", "etcdserver:%20invalid auth token"));
+        sendFrame(Side.CLIENT, Http2FrameTypes.RST_STREAM, 0, 5, new byte[4]);
+        sendMessage(Side.NODE, 1, PutResponse.newBuilder());
+
+        assertThat(lines())
+                .containsExactly(
+                        "TOKEN_REFUSED put k3 = \"\": etcdserver: invalid auth token",
+                        "FAILED put k5 = \"\": cancelled by the client",
+                        "WRITE put k1 = \"\": applied at revision 0");
+    }
+
+    @Test
+    void randomFramesAlwaysPass() throws Exception {
+        var random = new SplittableRandom(1);
+        for (int i = 0; i < 200; i++) {
+            tap = connect();
+            greet();
+            var body = new byte[random.nextInt(20)];
+            random.nextBytes(body);
+            sendFrame(Side.CLIENT, (byte) random.nextInt(10), random.nextInt(64), random.nextInt(2), body);
+            tap.close(Side.CLIENT);
+        }
+
+        assertThat(events()).map(TrafficEvent::kind).contains(TrafficEvent.Kind.UNDECODED);
+    }
+}
