@@ -3,10 +3,12 @@ package turtlelab.features.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** A buffer for the end of a command's output. Thread-safe. */
-final class OutputTail implements OutputListener, ProcessOutput {
+final class OutputTail extends OutputStream implements OutputListener, ProcessOutput {
     static final int MAX_BYTES = 1 << 20;
 
     private final byte[] ring = new byte[MAX_BYTES];
@@ -15,8 +17,18 @@ final class OutputTail implements OutputListener, ProcessOutput {
     @Override
     public synchronized void onRead(byte[] bytes) {
         for (byte next : bytes) {
-            ring[(int) (written++ % MAX_BYTES)] = next;
+            write(next);
         }
+    }
+
+    @Override
+    public synchronized void write(int value) {
+        ring[(int) (written++ % MAX_BYTES)] = (byte) value;
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        onRead(Arrays.copyOfRange(bytes, offset, offset + length));
     }
 
     @Override
