@@ -19,7 +19,11 @@ public final class AllKeysWatch implements AutoCloseable {
     private final BufferedReader lines;
 
     /** One change; the value is empty when the key was deleted. */
-    public record Change(long revision, String key, Optional<String> value, boolean leased) {}
+    public record Change(long revision, String key, Optional<String> value, long lease) {
+        public boolean leased() {
+            return lease != 0;
+        }
+    }
 
     /** Thrown when the node rejects or cancels the watch. */
     public static final class CanceledException extends IOException {
@@ -59,10 +63,7 @@ public final class AllKeysWatch implements AutoCloseable {
         var item = RemoteKeySpace.Item.of(event.path("kv"));
         boolean isDeleted = event.path("type").asText().equals("DELETE");
         return new Change(
-                item.modified(),
-                item.key(),
-                isDeleted ? Optional.empty() : Optional.of(item.value()),
-                item.lease() != 0);
+                item.modified(), item.key(), isDeleted ? Optional.empty() : Optional.of(item.value()), item.lease());
     }
 
     @Override

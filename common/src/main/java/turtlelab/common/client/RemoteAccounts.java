@@ -36,4 +36,12 @@ public record RemoteAccounts(GatewayCluster cluster) {
     public void enableAuthentication() throws IOException, GatewayException {
         cluster.send("/v3/auth/enable", Map.of(), false);
     }
+
+    public void disableAuthentication() throws IOException, GatewayException {
+        cluster.send("/v3/auth/disable", Map.of(), false);
+    }
+
+    public void changePassword(String user, String password) throws IOException, GatewayException {
+        cluster.write("/v3/auth/user/changepw", Map.of("name", user, "password", password));
+    }
 }

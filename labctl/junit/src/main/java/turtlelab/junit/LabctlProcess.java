@@ -8,13 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** A labctl process, with its stdout and stderr in a temporary file. */
 final class LabctlProcess {
-    /** In a checkout, the first command builds the programs. */
-    private static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
+    /** In a checkout, the first command builds the programs. An outage can wait for a long lease to expire. */
+    private static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(25);
 
     private static final long POLL_MILLIS = 20;
 
@@ -41,11 +42,12 @@ final class LabctlProcess {
         }
     }
 
-    static LabctlProcess start(List<String> arguments) {
+    static LabctlProcess start(List<String> arguments, Map<String, String> variables) {
         var command = new ArrayList<>(List.of(System.getProperty("turtlelab.labctl", "labctl")));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(it -> it.equals("LAB_SEAT") || it.startsWith("ETCDCTL_"));
+        builder.environment().putAll(variables);
         try {
             var output = Files.createTempFile("turtlelab-junit-", ".log");
             try {

@@ -116,7 +116,8 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
     }
 
     /**
-     * Injects a fault, even if it breaks the quorum.
+     * Injects a fault, even if it breaks the quorum. A client outage, such as {@code expire-leases app}, returns once
+     * the client has met it.
      *
      * @param fault in the syntax of {@code labctl fault add}: {@code isolate leader}, {@code delay
      *     all 100ms}
@@ -125,6 +126,11 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
         var arguments = new ArrayList<>(List.of("fault", "add", "--force"));
         arguments.addAll(List.of(fault.strip().split("\\s+", -1)));
         change(arguments);
+    }
+
+    /** Makes labctl log in as root from now on, which client outages need once a test has enabled authentication. */
+    public synchronized void useRootPassword(String password) {
+        lab = lab().withLogin("root:" + password);
     }
 
     /** Heals all faults, starts the nodes that are down, and waits until all are healthy. */

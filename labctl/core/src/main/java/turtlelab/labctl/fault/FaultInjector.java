@@ -16,6 +16,8 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.outage.ClientOutage;
+import turtlelab.labctl.fault.outage.OutageOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -58,12 +60,47 @@ public final class FaultInjector {
      *     QuorumAtRiskException}
      */
     public Fault add(FaultSpec spec, boolean force) throws InterruptedException {
-        return add(spec, force, UnaryOperator.identity());
+        return add(spec, force, OutageOptions.defaults());
+    }
+
+    /** Injects a fault, with these options if it is a client outage. That returns once the client has met it. */
+    public Fault add(FaultSpec spec, boolean force, OutageOptions options) throws InterruptedException {
+        return spec.kind().isClientOutage()
+                ? addOutage(spec, force, options, UnaryOperator.identity())
+                : add(spec, force, UnaryOperator.identity());
     }
 
     /** Injects a fault that is not listed, and is healed only when named. */
     public Fault addHidden(FaultSpec spec) throws InterruptedException {
-        return add(spec, true, Fault::hide);
+        return spec.kind().isClientOutage()
+                ? addOutage(spec, true, OutageOptions.defaults(), Fault::hide)
+                : add(spec, true, Fault::hide);
+    }
+
+    /** The lock is free while an outage waits for its client, which can take minutes. */
+    private Fault addOutage(FaultSpec spec, boolean force, OutageOptions options, UnaryOperator<Fault> modifier)
+            throws InterruptedException {
+        new SupportedFaults(lab).require(spec);
+        var outage = ClientOutage.prepare(lab, spec, options);
+        var fault = add(outage.linkFault(), force || spec.isForced(), (Fault it) -> modifier.apply(outage.label(it)));
+        boolean stays = false;
+        try {
+            outage.complete();
+            stays = !spec.kind().isInstant();
+        } finally {
+            if (!stays) {
+                heal(it -> it.id() == fault.id());
+            }
+        }
+        outage.awaitAftermath();
+        if (spec.duration().isEmpty()) {
+            return fault;
+        }
+        try (var _ = FaultLock.acquire(lab)) {
+            var timed = fault.endingAt(FaultStore.now() + spec.duration().get().toMillis());
+            store.change(all -> all.map(it -> it.equals(fault) ? timed : it));
+            return timed;
+        }
     }
 
     private Fault add(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier) throws InterruptedException {
@@ -85,7 +122,7 @@ public final class FaultInjector {
             preflight.checkQuorum(fault);
         }
         inject(fault);
-        if (fault.kind().isInstant()) {
+        if (fault.kind().isInstant() && !fault.kind().isClientOutage()) {
             requireHealed(end(fault::equals));
         } else if (fault.until() != Fault.FOREVER) {
             var timed = fault.startingAt(FaultStore.now()); // injecting may have taken seconds

@@ -36,7 +36,7 @@ public record SupportedFaults(LiveLab lab) {
     /** Why the running lab does not support this fault, and what would. */
     public Optional<String> unsupportedReason(FaultSpec spec) {
         var kind = spec.kind();
-        if (resolver().namesClient(spec)) {
+        if (resolver().namesClient(spec) && kind != FaultKind.ISOLATE_MEMBER) {
             return Optional.empty(); // their relays are on this host, with any driver
         }
         if (!supports(kind) && kind.isDiskFault()) {

@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.QuorumAtRiskException;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
@@ -37,7 +38,8 @@ import turtlelab.labctl.render.ExitCodes;
             "  labctl fault add isolate turtle2 --one-way in --for 30s",
             "  labctl fault add delay all 100ms --jitter 20ms",
             "  labctl fault add clock-offset leader -10m",
-            "  labctl fault add isolate app    a client of `labctl env --client app`"
+            "  labctl fault add isolate app    a client of `labctl env --client app`",
+            "  labctl fault add break-watches app --change-keys config/"
         })
 final class FaultAddCommand implements Callable<Integer> {
 
@@ -71,6 +73,12 @@ final class FaultAddCommand implements Callable<Integer> {
     @Option(names = "--clients", description = "Also affect the clients of the first group.")
     private boolean clients;
 
+    @Option(
+            names = "--change-keys",
+            paramLabel = "PREFIX",
+            description = "Create and update keys with this prefix during an outage of a CLIENT.")
+    private @Nullable String changedPrefix;
+
     @Option(names = "--force", description = "Do not ask before causing quorum loss.")
     private boolean force;
 
@@ -97,6 +105,7 @@ final class FaultAddCommand implements Callable<Integer> {
                 + formatOption("one-way", direction)
                 + formatOption("jitter", jitter)
                 + formatOption("every", every)
+                + formatOption("change-keys", changedPrefix)
                 + (clients ? " --clients" : ""));
         var provider = LabProvider.of(options.existing());
         Fault fault;
@@ -111,7 +120,7 @@ final class FaultAddCommand implements Callable<Integer> {
             fault = provider.faults().add(spec, true);
         }
         var streams = options.session().streams();
-        streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : fault.describe(fault.since()));
+        streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : describe(fault));
         if (fault.kind().effect() == FaultKind.Effect.DAMAGE && !json) {
             boolean hasOthers =
                     2 * fault.nodes().size() < options.existing().spec().nodes().size();
@@ -124,6 +133,15 @@ final class FaultAddCommand implements Callable<Integer> {
             streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }
         return ExitCodes.OK;
+    }
+
+    private static String describe(Fault fault) {
+        if (!fault.kind().isClientOutage()) {
+            return fault.describe(fault.since());
+        }
+        return fault.kind().isInstant()
+                ? "fault %d: %s has happened, and is over".formatted(fault.id(), fault.words())
+                : fault.describe(FaultStore.now());
     }
 
     private static String formatOption(String option, @Nullable String value) {

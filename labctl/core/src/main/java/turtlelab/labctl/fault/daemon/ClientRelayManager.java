@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.LinkFaultTable;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.Relay;
@@ -35,6 +38,7 @@ final class ClientRelayManager {
     private final ResetSchedule resets = new ResetSchedule();
 
     private boolean hasStartingNodes;
+    private List<Fault> breaking = List.of();
 
     ClientRelayManager(MessageHoldQueue holdQueue, TrafficRecorder traffic) {
         this.traffic = traffic;
@@ -54,6 +58,7 @@ final class ClientRelayManager {
         var names =
                 wanted.stream().map(ClientEndpoints.Endpoint::client).distinct().toList();
         traffic.retainClients(names);
+        applyOutages(names, effective);
         faultTable.set(effective.linkFaults());
         var due = resets.takeDue(effective);
         open.values().forEach(it -> it.reset(due));
@@ -70,6 +75,35 @@ final class ClientRelayManager {
                 reconcile(clients, node, own);
             }
         }
+    }
+
+    /** Must precede the end of a cut, so that the events that it has held back are lost and not delivered. */
+    private void applyOutages(List<String> clients, EffectiveFaults effective) {
+        for (var client : clients) {
+            traffic.setFaults(
+                    client,
+                    findLatest(effective, FaultKind.SILENCE, client),
+                    findLatest(effective, FaultKind.LOSE_RESPONSE, client));
+        }
+        faultTable.wakeConnections();
+        var active = Stream.of(FaultKind.BREAK_WATCHES, FaultKind.COMPACT_WATCHES)
+                .flatMap(effective::of)
+                .toList();
+        for (var fault : breaking) {
+            if (!active.contains(fault)) {
+                open.values().forEach(it -> it.reset(fault.links()));
+            }
+        }
+        breaking = active;
+    }
+
+    private static int findLatest(EffectiveFaults effective, FaultKind kind, String client) {
+        return effective
+                .of(kind)
+                .filter(it -> it.touches(client))
+                .mapToInt(Fault::id)
+                .max()
+                .orElse(0);
     }
 
     private void reconcile(ClientEndpoints clients, NodeSpec node, List<ClientEndpoints.Endpoint> endpoints)

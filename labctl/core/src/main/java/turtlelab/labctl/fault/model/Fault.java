@@ -114,6 +114,18 @@ public record Fault(
         return new Fault(id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
     }
 
+    /** Returns a copy that expires at this time. */
+    public Fault endingAt(long time) {
+        return new Fault(id, kind, words, nodes, links, dose, since, time, hidden, healError);
+    }
+
+    /** This isolation of a member as an outage of its client, which is listed in place of a node. */
+    public Fault asOutageOf(String client, String member) {
+        var outage = FaultKind.ISOLATE_MEMBER;
+        var text = "%s %s (%s)".formatted(outage.label(), client, member);
+        return new Fault(id, outage, text, List.of(client), links, dose, since, until, hidden, healError);
+    }
+
     /** The number of whole periods since a periodic fault began. */
     public long phase(long now) {
         return (now - since) / dose.everyMillis();
@@ -127,6 +139,9 @@ public record Fault(
     public String remaining(long now) {
         if (hasHealError()) {
             return "not healed: " + healError.lines().findFirst().orElseThrow();
+        }
+        if (until == FOREVER && kind.isInstant() && kind.isClientOutage()) {
+            return "until the client has met it";
         }
         if (until == FOREVER) {
             return kind.isInstant() ? "at once" : "until healed";

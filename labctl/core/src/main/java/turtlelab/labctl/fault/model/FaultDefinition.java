@@ -27,6 +27,8 @@ final class FaultDefinition {
 
     /** What sets a kind apart from others of its effect. */
     enum Trait {
+        /** It takes one named client, and follows that client's traffic. */
+        CLIENT_OUTAGE,
         /** It takes {@code --every}, and is active in every other period. */
         PERIODIC,
         /** It is over as soon as it is injected. */
@@ -59,6 +61,13 @@ final class FaultDefinition {
     /** Begins a definition; the usage ends with the default amount, if it takes one. */
     static FaultDefinition define(FaultKind.Effect effect, String usage, String description) {
         return new FaultDefinition(effect, usage, description);
+    }
+
+    /** Begins the definition of an outage. A named client's relay is on this host, so any driver supports it. */
+    static FaultDefinition clientOutage(String description) {
+        return define(FaultKind.Effect.DROP, "CLIENT", description)
+                .with(Trait.CLIENT_OUTAGE)
+                .needing(FaultRequirement.NONE);
     }
 
     FaultDefinition in(FaultUnit other) {

@@ -1,5 +1,6 @@
 package turtlelab.labctl.fault.model;
 
+import static turtlelab.labctl.fault.model.FaultDefinition.clientOutage;
 import static turtlelab.labctl.fault.model.FaultDefinition.define;
 
 import java.util.Locale;
@@ -90,7 +91,15 @@ public enum FaultKind {
             .onNodes(it -> NodeFaults.ofClockRate(1 + it))),
     DNS_WRONG(define(Effect.DNS, "", "names resolve to a dead address")),
     DNS_SLOW(define(Effect.DNS, "2s", "responses are delayed").in(FaultUnit.TIME)),
-    DNS_MISSING(define(Effect.DNS, "", "queries are dropped"));
+    DNS_MISSING(define(Effect.DNS, "", "queries are dropped")),
+    EXPIRE_LEASES(clientOutage("cut off until its leases have expired").with(Trait.INSTANT)),
+    BREAK_WATCHES(clientOutage("loses its connections while keys change").with(Trait.INSTANT)),
+    COMPACT_WATCHES(clientOutage("the same, and the history is compacted").with(Trait.INSTANT, Trait.IRREVERSIBLE)),
+    ISOLATE_MEMBER(clientOutage("the member that serves it is isolated").needing(FaultRequirement.FIREWALL_OR_RELAY)),
+    SILENCE(clientOutage("its open connections carry nothing").onLinks(_ -> LinkFaults.NONE)),
+    LOSE_RESPONSE(
+            clientOutage("its next write gets no response").with(Trait.INSTANT).onLinks(_ -> LinkFaults.NONE)),
+    INVALIDATE_TOKEN(clientOutage("its auth token is refused").with(Trait.INSTANT, Trait.IRREVERSIBLE));
 
     /** The mechanism that implements a fault. */
     public enum Effect {
@@ -153,6 +162,11 @@ public enum FaultKind {
 
     boolean needsNodes() {
         return this == PARTITION || definition.usage.startsWith("NODES");
+    }
+
+    /** Whether it is an outage of one named client, whose injection lasts until the client has met it. */
+    public boolean isClientOutage() {
+        return has(Trait.CLIENT_OUTAGE);
     }
 
     public boolean isLinkFault() {

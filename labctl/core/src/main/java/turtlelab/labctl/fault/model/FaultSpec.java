@@ -21,15 +21,17 @@ import java.util.stream.Stream;
 public record FaultSpec(
         FaultKind kind, String spelling, List<List<String>> groups, String amount, Map<String, String> options) {
 
-    private static final List<String> OPTIONS = List.of("for", "every", "jitter", "one-way", "clients", "force");
+    private static final String CHANGE_KEYS = "change-keys";
+    private static final List<String> OPTIONS =
+            List.of("for", "every", "jitter", "one-way", "clients", "force", CHANGE_KEYS);
     private static final Pattern OPTION =
-            Pattern.compile("[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
+            Pattern.compile("(?i)[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
     private static final Pattern AMOUNT = Pattern.compile("(?<=^|\\s)[-+]?\\d\\S*");
 
     /** Parses a spec; throws {@link InvalidFaultException} if it is invalid. */
     public static FaultSpec parse(String text) {
-        var parts = List.of(OPTION.split(text.strip().toLowerCase(Locale.ROOT), -1));
-        var head = (parts.getFirst() + " ").split("\\s", 2);
+        var parts = List.of(OPTION.split(text.strip(), -1));
+        var head = (parts.getFirst().toLowerCase(Locale.ROOT) + " ").split("\\s", 2);
         var kind = FaultKind.parse(head[0]);
         var amount = AMOUNT.matcher(head[1]);
         var spec = kind.unit() != FaultUnit.NONE && amount.find()
@@ -62,13 +64,19 @@ public record FaultSpec(
         var options = new TreeMap<String, String>();
         for (var part : parts.subList(1, parts.size())) {
             var tokens = (part + " ").split("[\\s=]", 2);
-            options.put(InvalidFaultException.oneOf("option", tokens[0], OPTIONS), tokens[1].strip());
+            var name = InvalidFaultException.oneOf("option", tokens[0].toLowerCase(Locale.ROOT), OPTIONS);
+            var value = tokens[1].strip();
+            options.put(name, name.equals(CHANGE_KEYS) ? value : value.toLowerCase(Locale.ROOT));
         }
         return options;
     }
 
     private void check() {
-        if (groups.isEmpty() == kind.needsNodes() || (groups.size() > 1 && !kind.isLinkFault())) {
+        if (kind.isClientOutage()) {
+            if (groups.size() != 1 || groups.getFirst().size() != 1) {
+                throw new InvalidFaultException("expected: " + kind.usage() + ", with the name of one client");
+            }
+        } else if (groups.isEmpty() == kind.needsNodes() || (groups.size() > 1 && !kind.isLinkFault())) {
             throw new InvalidFaultException("expected: "
                     + kind.usage()
                     + (kind.needsNodes() ? ", with names of nodes or " + String.join(", ", TargetResolver.ROLES) : ""));
@@ -81,6 +89,7 @@ public record FaultSpec(
     private void checkOption(String name, String value) {
         boolean fits = switch (name) {
             case "for" -> !kind.isInstant();
+            case CHANGE_KEYS -> kind.isClientOutage();
             case "every" -> kind.isPeriodic();
             case "jitter" -> kind == FaultKind.DELAY;
             case "one-way" -> kind.isLinkFault() && kind.needsNodes() && kind != FaultKind.RESET;
@@ -90,6 +99,9 @@ public record FaultSpec(
         if (!fits) {
             throw new InvalidFaultException(
                     "%s takes no --%s %s".formatted(spelling, name, value).strip());
+        }
+        if (name.equals(CHANGE_KEYS) && value.isEmpty()) {
+            throw new InvalidFaultException("--change-keys needs a prefix, such as config/");
         }
         if (name.equals("one-way")) {
             InvalidFaultException.oneOf("direction", value, List.of("in", "out"));
@@ -115,6 +127,11 @@ public record FaultSpec(
     /** Whether it may break the quorum. */
     public boolean isForced() {
         return options.containsKey("force");
+    }
+
+    /** The prefix under which labctl changes keys during a client outage. */
+    public Optional<String> changedPrefix() {
+        return Optional.ofNullable(options.get(CHANGE_KEYS));
     }
 
     public boolean affectsClients() {

@@ -23,6 +23,10 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
 
     /** Throws {@link InvalidFaultException} for a name that is no node, client or role. */
     public void checkNames(FaultSpec spec) {
+        if (spec.kind().isClientOutage() && !namesClient(spec)) {
+            throw new InvalidFaultException("%s takes a client of `labctl env --client NAME`, and the lab has %s"
+                    .formatted(spec.spelling(), clients.isEmpty() ? "none" : String.join(", ", clients)));
+        }
         var known = Stream.of(nodes.stream().sorted().toList(), clients, ROLES)
                 .flatMap(List::stream)
                 .toList();

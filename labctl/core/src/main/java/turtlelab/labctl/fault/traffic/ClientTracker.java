@@ -29,7 +29,9 @@ final class ClientTracker {
     private int lastSpentFault;
 
     void setFaults(int silencing, int losing) {
+        var working = connections.stream().filter(it -> !it.isSilent()).toList();
         silencingFault = silencing;
+        working.stream().filter(RecordedConnection::isSilent).forEach(RecordedConnection::recordSilence);
         losingFault = losing;
     }
 
@@ -56,7 +58,7 @@ final class ClientTracker {
     void update(String node, TrafficEvent event, String loginUser) {
         counts.merge(event.kind(), 1L, Long::sum);
         switch (event.kind()) {
-            case CONNECTION, UNDECODED, FAILED, WATCH_CLOSED, WATCH_BROKEN -> {
+            case CONNECTION, CONNECTION_LOST, CONNECTION_SILENCED, UNDECODED, FAILED, WATCH_CLOSED, WATCH_BROKEN -> {
                 return;
             }
             case LEASE_GRANTED, LEASE_RENEWED -> leases.putLast(event.lease().id(), event.lease());

@@ -90,7 +90,7 @@ final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
         synchronized (recorder) {
             if (isUsed && !isClosed) {
                 decoder.calls().forEach(it -> it.end(new CallDecoder.Ending(reason, closer == Side.CLIENT)));
-                onEvent(TrafficEvent.of(Kind.CONNECTION, reason));
+                onEvent(TrafficEvent.of(closer == Side.CLIENT ? Kind.CONNECTION : Kind.CONNECTION_LOST, reason));
                 recordDecoded();
             }
             isClosed = true;
@@ -107,6 +107,11 @@ final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
     @Override
     public void onUser(String name) {
         user = TrafficEvent.shortenKey(name);
+    }
+
+    void recordSilence() {
+        onEvent(TrafficEvent.of(Kind.CONNECTION_SILENCED, "the connection went silent"));
+        recordDecoded();
     }
 
     private void recordDecoded() {

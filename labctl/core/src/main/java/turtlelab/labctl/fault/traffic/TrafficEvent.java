@@ -19,7 +19,10 @@ public record TrafficEvent(Kind kind, String text, List<KeyRange> keys, Revision
 
     /** What has happened. */
     public enum Kind {
+        /** The client has opened or closed a connection. */
         CONNECTION,
+        CONNECTION_LOST,
+        CONNECTION_SILENCED,
         /** Traffic was passed on without being read, so the client may know more than its events show. */
         UNDECODED,
         READ,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,5 +82,26 @@ partition all; would affect nothing
     void aClientTakesOnlyNetworkFaultsAndComesFirst(String written) {
         assertThatThrownBy(() -> WITH_CLIENT.fault(FaultSpec.parse(written), 1, 0))
                 .hasMessageContaining("comes first");
+    }
+
+    @Test
+    void thePrefixOfAnOutageKeepsItsCase() {
+        assertThat(FaultSpec.parse("Silence App, change-keys /My/Keys/, FOR 5s").describe())
+                .isEqualTo("silence app --change-keys /My/Keys/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "silence",
+                "silence one,two",
+                "silence app / turtle1",
+                "silence app --one-way in",
+                "silence app --change-keys",
+                "expire-leases app --for 5s",
+                "isolate app --change-keys a/"
+            })
+    void anOutageTakesOneClientAndOnlyItsOwnOptions(String text) {
+        assertThatThrownBy(() -> FaultSpec.parse(text)).isInstanceOf(InvalidFaultException.class);
     }
 }

@@ -30,7 +30,7 @@ abstract class TrafficFixture {
     List<TrafficEvent> events() {
         return recorder.readAfter(0).entries().stream()
                 .map(TrafficLog.Entry::event)
-                .filter(it -> it.kind() != TrafficEvent.Kind.CONNECTION)
+                .filter(it -> !it.kind().name().startsWith("CONNECTION"))
                 .toList();
     }
 

@@ -1,0 +1,19 @@
+package turtlelab.labctl.fault.outage;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import turtlelab.common.base.TestTimeouts;
+
+/**
+ * How a client outage is carried out.
+ *
+ * @param prefixes those under which keys are changed while it is in force
+ * @param beforeWrite takes each of these keys before it is changed
+ * @param timeout how long the client has to do what the outage needs, such as opening a watch
+ */
+public record OutageOptions(List<String> prefixes, Consumer<String> beforeWrite, Duration timeout) {
+    public static OutageOptions defaults() {
+        return new OutageOptions(List.of(), _ -> {}, TestTimeouts.ofSeconds(30));
+    }
+}
