@@ -589,7 +589,7 @@
               </goals>
               <configuration>
                 <createDependencyReducedPom>false</createDependencyReducedPom>
-                <filters>
+                <filters combine.children="append">
                   <filter>
                     <artifact>*:*</artifact>
                     <excludes>

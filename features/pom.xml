@@ -187,6 +187,23 @@
               <exclude>org.seleniumhq.selenium:selenium-manager</exclude>
             </excludes>
           </artifactSet>
+          <!-- Serenity copies all its assets into each report. The pages take their icons from a font. -->
+          <filters>
+            <filter>
+              <artifact>net.serenity-bdd:*</artifact>
+              <excludes>
+                <exclude>report-resources/icons/**</exclude>
+                <exclude>report-resources/bootstrap-icons/*.svg</exclude>
+                <exclude>report-resources/bootstrap-icons/*.html</exclude>
+                <exclude>report-resources/bootstrap-icons/*.json</exclude>
+                <exclude>report-resources/**/*.map</exclude>
+                <exclude>report-resources/dygraph/**</exclude>
+                <exclude>report-resources/excanvas/**</exclude>
+                <exclude>report-resources/jit/**</exclude>
+                <exclude>report-resources/swiper/**</exclude>
+              </excludes>
+            </filter>
+          </filters>
         </configuration>
       </plugin>
       <plugin>

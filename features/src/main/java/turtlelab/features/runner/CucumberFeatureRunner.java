@@ -54,6 +54,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
                 return ExitCodes.OK;
             }
             prepareProgram(plan, session);
+            SerenityAdapterLoader.loadAdapters();
             report.prepare(precheck.scripts());
             var stdout = System.out;
             if (plan.output().json()) {
