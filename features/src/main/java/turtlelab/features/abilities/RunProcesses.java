@@ -21,6 +21,7 @@ import turtlelab.features.process.ProcessGroup;
 import turtlelab.features.process.ProcessOutput;
 import turtlelab.features.timeline.FaultSpan;
 import turtlelab.labctl.fault.ClientEndpoints;
+import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.provider.ClientVariables;
@@ -77,6 +78,7 @@ public final class RunProcesses implements Ability, HasTeardown {
         var live = holder.lab().live();
         var client = holder.lab().clients().nameOf(name, live);
         var endpoints = Waits.get(() -> new ClientEndpoints(live).open(client));
+        holder.lab().clients().prepareStart(client, holder.lab());
         var shell = commands.prepare(script, Map.of(ClientVariables.ENDPOINTS, endpoints));
         endOutage(name);
         locations.putIfAbsent(name, holder.warnings().location());
@@ -236,24 +238,37 @@ public final class RunProcesses implements Ability, HasTeardown {
      */
     public void requireNoBypass() {
         for (var process : all()) {
-            var lab = holder.lab();
-            if (lab.faultsOf(process.client()).isEmpty()) {
-                continue;
+            if (!holder.lab().faultsOf(process.client()).isEmpty()) {
+                linkFaults.putIfAbsent(process.name(), holder.warnings().location());
+                requireNoBypass(process);
             }
-            linkFaults.putIfAbsent(process.name(), holder.warnings().location());
-            var advertised = lab.turtles().stream()
-                    .map(new ClientEndpoints(lab.live())::upstream)
-                    .toList();
-            var direct = ProcSockets.connectedTo(advertised, process.group().pids());
-            if (!direct.isEmpty()) {
-                throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d:"
-                                + " make it use only ETCDCTL_ENDPOINTS,"
-                                + " without syncing its endpoints from the member list")
-                        .formatted(
-                                process.name(),
-                                direct.getFirst().getHostString(),
-                                direct.getFirst().getPort()));
-            }
+        }
+    }
+
+    /** Must precede a fault. A client outage may be over when its injection returns, so it is checked beforehand. */
+    public void prepareFault(FaultSpec fault) {
+        if (fault.kind().isClientOutage()) {
+            all().stream()
+                    .filter(it -> fault.groups().getFirst().contains(it.client()))
+                    .forEach(this::requireNoBypass);
+        }
+        markFault();
+    }
+
+    private void requireNoBypass(BackgroundProcess process) {
+        var lab = holder.lab();
+        var advertised = lab.turtles().stream()
+                .map(new ClientEndpoints(lab.live())::upstream)
+                .toList();
+        var direct = ProcSockets.connectedTo(advertised, process.group().pids());
+        if (!direct.isEmpty()) {
+            throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d:"
+                            + " make it use only ETCDCTL_ENDPOINTS,"
+                            + " without syncing its endpoints from the member list")
+                    .formatted(
+                            process.name(),
+                            direct.getFirst().getHostString(),
+                            direct.getFirst().getPort()));
         }
     }
 

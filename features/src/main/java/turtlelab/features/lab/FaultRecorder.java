@@ -46,6 +46,7 @@ final class FaultRecorder implements LabListener {
     private final Duration start;
     private long term;
     private int lastNumber;
+    private int injectedNumber;
     private boolean isInjecting;
 
     /** The callback gets the time of each fault that no step injects. */
@@ -66,6 +67,12 @@ final class FaultRecorder implements LabListener {
     /** Tells whether the faults that appear now are those of a step. */
     synchronized void setInjecting(boolean value) {
         isInjecting = value;
+        injectedNumber = NO_FAULT;
+    }
+
+    /** Keeps the outage that a step is injecting out of the script, since a replay would fail at it. */
+    synchronized void recordNotMet() {
+        timeline.setScript(injectedNumber, "");
     }
 
     @Override
@@ -116,25 +123,40 @@ final class FaultRecorder implements LabListener {
         var script = switch (fault.kind()) { // their words name nodes, which their syntax does not take
             case HALVES, BRIDGE -> fault.words().replaceFirst("\\S+", "partition");
             case RING -> fault.kind().label();
+            case ISOLATE_MEMBER -> fault.kind().label() + " " + fault.nodes().getFirst();
             default -> fault.words();
         };
-        boolean isFastClock =
-                fault.kind() == FaultKind.CLOCK_DRIFT && fault.dose().amount() > 0;
+        var effect = effectOf(fault);
         lastNumber = timeline.addFault(new FaultSpan(
-                isFastClock ? FaultSpan.Effect.FAST_CLOCK : FaultSpan.Effect.OTHER,
+                effect,
                 fault.words(),
                 script,
                 lanesOf(fault),
                 at,
-                fault.kind().isInstant() ? Optional.of(at) : Optional.empty()));
+                fault.kind().isInstant() && effect != FaultSpan.Effect.SELF_ENDING
+                        ? Optional.of(at)
+                        : Optional.empty()));
         listed.put(fault.id(), lastNumber);
 
         if (fault.nodes().size() == 1 && (fault.kind().endsAtStart() || fault.kind() == FaultKind.PAUSE)) {
             outages.put(fault.nodes().getFirst(), lastNumber);
         }
-        if (!isInjecting) {
+        if (isInjecting) {
+            injectedNumber = lastNumber;
+        } else {
             onForeignFault.accept(at);
         }
+    }
+
+    private static FaultSpan.Effect effectOf(Fault fault) {
+        var kind = fault.kind();
+        if (kind == FaultKind.CLOCK_DRIFT && fault.dose().amount() > 0) {
+            return FaultSpan.Effect.FAST_CLOCK;
+        }
+        if (kind == FaultKind.ISOLATE_MEMBER) {
+            return FaultSpan.Effect.MEMBER_OUTAGE;
+        }
+        return kind.isClientOutage() && kind.isInstant() ? FaultSpan.Effect.SELF_ENDING : FaultSpan.Effect.OTHER;
     }
 
     private List<String> lanesOf(Fault fault) {

@@ -1,17 +1,72 @@
 package turtlelab.features.lab;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import turtlelab.features.base.Waits;
 import turtlelab.labctl.fault.ClientEndpoints;
+import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
 
-/** The named clients that a scenario's processes are in its lab. */
+/** The named clients that a scenario's processes are in its lab, with the recording of their traffic. */
 public final class ScenarioClients {
     private final Map<String, String> byProcess = new ConcurrentHashMap<>();
+    private final List<String> changingPrefixes = new ArrayList<>();
+    private Optional<ClientRecorder> recorder = Optional.empty();
+
+    /** Makes ready for a new run of this client's process, whose endpoints are open. */
+    public void prepareStart(String client, ScenarioLab lab) {
+        startRecording(lab);
+        try (var daemon = new RelayControlClient(lab.live().faultDaemon())) {
+            daemon.forgetSession(client);
+        } catch (IOException _) { // the recorder notes on the timeline that the daemon does not report
+            return;
+        }
+    }
+
+    /** Starts the recording, unless it runs or the scenario has no process. */
+    void startRecording(ScenarioLab lab) {
+        if (recorder.isEmpty() && !byProcess.isEmpty()) {
+            recorder = Optional.of(new ClientRecorder(lab));
+        }
+    }
+
+    void stopRecording() {
+        recorder.ifPresent(ClientRecorder::close);
+        recorder = Optional.empty();
+    }
+
+    /** Runs an action without labctl's own watches, for which etcd would delay a graceful stop. */
+    void runUnwatched(Waits.Blocking action) throws InterruptedException {
+        recorder.ifPresent(it -> it.keys().stop());
+        try {
+            action.run();
+        } finally {
+            recorder.ifPresent(it -> it.keys().start());
+        }
+    }
+
+    /** Makes keys with this prefix change during each later outage of the scenario. */
+    public void changeDuringOutages(String prefix) {
+        changingPrefixes.add(prefix);
+    }
+
+    List<String> changingPrefixes() {
+        return List.copyOf(changingPrefixes);
+    }
+
+    public Optional<String> findProcess(String client) {
+        return byProcess.entrySet().stream()
+                .filter(it -> it.getValue().equals(client))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
 
     /**
      * The client's name: the process's own, if faults can name that and the user has not taken it.
@@ -38,6 +93,7 @@ public final class ScenarioClients {
     }
 
     void closeAll(LiveLab lab) throws InterruptedException {
+        changingPrefixes.clear();
         if (!byProcess.isEmpty()) {
             new ClientEndpoints(lab).close(byProcess.values());
             byProcess.clear();

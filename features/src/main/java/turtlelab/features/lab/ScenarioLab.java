@@ -24,6 +24,8 @@ import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.event.LabPoller;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.outage.OutageNotMetException;
+import turtlelab.labctl.fault.outage.OutageOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.RelayMode;
@@ -222,14 +224,24 @@ public final class ScenarioLab {
 
     /** Injects a fault, also one that breaks the quorum. */
     public Fault inject(FaultSpec spec) throws InterruptedException {
+        return inject(spec, OutageOptions.defaults().timeout());
+    }
+
+    /** Injects a fault. If it is a client outage, the process has this long to meet it. */
+    public Fault inject(FaultSpec spec, Duration timeout) throws InterruptedException {
+        var options = new OutageOptions(clients.changingPrefixes(), this::beforeWriting, timeout);
         var current = observer.orElseThrow();
         updateTimeline();
         current.faults().setInjecting(true);
         try {
-            var fault = provider.faults().add(spec, true);
+            var fault = provider.faults().add(spec, true, options);
             current.poller().pollLab();
             current.faults().recordRequest(fault, spec);
             return fault;
+        } catch (OutageNotMetException e) {
+            current.poller().pollLab();
+            current.faults().recordNotMet();
+            throw e;
         } finally {
             current.faults().setInjecting(false);
         }
@@ -285,7 +297,7 @@ public final class ScenarioLab {
     /** Stops these nodes gracefully. */
     public void stop(List<NodeSpec> nodes) throws InterruptedException {
         observer.ifPresent(it -> nodes.forEach(node -> it.faults().recordStop(node.name())));
-        provider.stop(nodes);
+        clients.runUnwatched(() -> provider.stop(nodes));
     }
 
     /** Replaces the cluster by a new one on the same addresses, with the data of a snapshot. */
@@ -315,6 +327,7 @@ public final class ScenarioLab {
         stopObserving();
         var faults = new FaultRecorder(live, timeline, clients, onForeignFault);
         observer = Optional.of(new Observer(new LabPoller(this::live, faults), faults));
+        clients.startRecording(this);
         updateTimeline();
     }
 
@@ -328,8 +341,9 @@ public final class ScenarioLab {
         observer.ifPresent(it -> it.faults().expectExit(node.name()));
     }
 
-    /** Ends the recording of faults and leaders. */
+    /** Ends the recording of faults, leaders and traffic. */
     public void stopObserving() {
+        clients.stopRecording();
         observer.ifPresent(it -> it.poller().close());
         observer = Optional.empty();
     }

@@ -104,7 +104,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
         var plan = summary.plan();
         var tested = summary.tested();
         var report = new ReportFolder(plan.output().report());
-        report.describeInJunit(tested, summary.seed());
+        JunitReportEditor.edit(report.path().resolve(ReportFolder.JUNIT), summary);
         if (plan.output().html()) {
             streams.err().println("Rendering the report.");
             report.renderHtml(tested);

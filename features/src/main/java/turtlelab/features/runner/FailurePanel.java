@@ -16,9 +16,8 @@ import turtlelab.features.lab.FailureEvidence;
  *
  * @param id Cucumber's ID of the scenario, which its page has in an attachment
  * @param step the text of the failed step
- * @param excerpt the lines of the timeline around the failure
  */
-record FailurePanel(String id, ScenarioResult result, String step, String excerpt) {
+record FailurePanel(String id, ScenarioResult result, String step) {
     private static final String PANEL = """
             <section class="failure-panel" style="clear:both;margin:12px 0;padding:12px 16px;text-align:left;
              background:#fff;color:#222;border-left:6px solid #c4161c;overflow-wrap:anywhere">
@@ -31,7 +30,7 @@ record FailurePanel(String id, ScenarioResult result, String step, String excerp
     String summary(Optional<Path> page, long seed) {
         var link =
                 page.map(it -> "<p>" + link(String.valueOf(it.getFileName()), "The timeline and all steps") + "</p>");
-        return panel(seed, link.orElse(""));
+        return panel(seed, (result.excerpt().isEmpty() ? "" : preformatted(result.excerpt())) + link.orElse(""));
     }
 
     /** The form with the picture, for a page in this folder. */
@@ -39,7 +38,7 @@ record FailurePanel(String id, ScenarioResult result, String step, String excerp
         var html = new StringBuilder();
         var picture = result.findEvidence(FailureEvidence.PICTURE);
         if (picture.isPresent()) {
-            html.append(Files.readString(picture.get())).append(preformatted(excerpt));
+            html.append(Files.readString(picture.get())).append(preformatted(result.excerpt()));
         }
         var links = new ArrayList<String>();
         for (var name : List.of(FailureEvidence.TIMELINE, FailureEvidence.SCRIPT)) {

@@ -33,6 +33,7 @@ final class ProgressPrinter implements ConcurrentEventListener {
 
     private volatile boolean isMuted;
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> outages = new ArrayList<>();
     private final List<FailurePanel> failures = new ArrayList<>();
     /** The text of the scenario's steps so far, by their location. */
     private final Map<String, String> steps = new HashMap<>();
@@ -82,6 +83,9 @@ final class ProgressPrinter implements ConcurrentEventListener {
         } else if (text.startsWith(ScenarioHooks.FAULT)) {
             print("\n      " + Printable.line(text));
             hasPrintedFaults = true;
+        } else if (text.startsWith(ScenarioHooks.MET)) {
+            outages.add(text.substring(ScenarioHooks.MET.length()));
+            print("  " + Printable.line(outages.getLast()) + "\n");
         } else if (text.startsWith(ScenarioHooks.MATCH)) {
             match = text; // the step's own line is not finished yet
         } else if (text.startsWith(ScenarioHooks.EXCERPT)) {
@@ -99,6 +103,7 @@ final class ProgressPrinter implements ConcurrentEventListener {
         evidence = "";
         steps.clear();
         warnings.clear();
+        outages.clear();
         print("[%d/%d] %s (%s)\n"
                 .formatted(
                         results.size() + 1,
@@ -153,13 +158,14 @@ final class ProgressPrinter implements ConcurrentEventListener {
                 seconds(result),
                 lastStep,
                 List.copyOf(warnings),
-                evidence));
+                evidence,
+                List.copyOf(outages),
+                excerpt));
         if (status(result).equals(ScenarioResult.FAILED)) {
             failures.add(new FailurePanel(
                     scenario.getId().toString(),
                     results.getLast(),
-                    steps.getOrDefault(lastStep, "After its last step"),
-                    excerpt));
+                    steps.getOrDefault(lastStep, "After its last step")));
         }
     }
 

@@ -109,17 +109,6 @@ record ReportFolder(Path path) {
                 "--plugin", SerenityReporterParallel.class.getName(), "--plugin", "junit:" + path.resolve(JUNIT));
     }
 
-    /** Adds what was tested and the seed as properties of the suite. */
-    void describeInJunit(String tested, long seed) throws IOException {
-        var file = path.resolve(JUNIT);
-        var property = ("<properties><property name=\"tested\" value=\"%s\"/>"
-                        + "<property name=\"seed\" value=\"%d\"/></properties>")
-                .formatted(StringEscapeUtils.escapeXml10(tested), seed);
-        Files.writeString(
-                file,
-                Files.readString(file).replaceFirst("<testsuite [^>]*>", "$0\n" + Matcher.quoteReplacement(property)));
-    }
-
     void renderHtml(String tested) throws IOException {
         for (var file : entries(outcomes(), ".json")) {
             var outcome = (ObjectNode) Json.read(Files.readString(file));

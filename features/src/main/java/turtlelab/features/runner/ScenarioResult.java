@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param message why it failed or was skipped; otherwise empty
  * @param step the location of the step that failed or was skipped first; otherwise empty
  * @param evidence the folder of a failure's timeline and logs; otherwise empty
+ * @param outages what each process has met, if it passed
+ * @param excerpt the lines of the timeline that explain a failure; otherwise empty
  */
 record ScenarioResult(
         String name,
@@ -21,7 +23,9 @@ record ScenarioResult(
         double seconds,
         String step,
         List<String> warnings,
-        String evidence) {
+        String evidence,
+        List<String> outages,
+        String excerpt) {
     static final String PASSED = "passed";
     static final String FAILED = "failed";
     static final String SKIPPED = "skipped";

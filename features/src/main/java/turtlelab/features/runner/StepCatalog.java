@@ -21,6 +21,7 @@ import turtlelab.features.steps.LabSteps;
 import turtlelab.features.steps.LeaseSteps;
 import turtlelab.features.steps.LockSteps;
 import turtlelab.features.steps.MemberSteps;
+import turtlelab.features.steps.OutageSteps;
 import turtlelab.features.steps.OutputSteps;
 import turtlelab.features.steps.ProcessSteps;
 import turtlelab.features.steps.ScriptSteps;
@@ -48,6 +49,7 @@ final class StepCatalog {
             ProcessSteps.class,
             OutputSteps.class,
             ConnectionSteps.class,
+            OutageSteps.class,
             InvariantSteps.class,
             ScriptSteps.class,
             V2Steps.class);

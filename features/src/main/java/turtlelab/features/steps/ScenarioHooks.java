@@ -6,6 +6,7 @@ import static turtlelab.features.steps.StepParameters.theWarnings;
 
 import io.cucumber.java.After;
 import io.cucumber.java.AfterAll;
+import io.cucumber.java.AfterStep;
 import io.cucumber.java.Before;
 import io.cucumber.java.BeforeStep;
 import io.cucumber.java.Scenario;
@@ -39,8 +40,9 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.lab.ScenarioLabPool;
+import turtlelab.features.timeline.FailureExcerpt;
+import turtlelab.features.timeline.OutageTally;
 import turtlelab.features.timeline.TimelineEvent;
-import turtlelab.features.timeline.TimelineText;
 import turtlelab.labctl.lab.Engine;
 
 /** Cucumber hooks that skip scenarios by tag, give actors their abilities, and clean up. */
@@ -60,10 +62,14 @@ public final class ScenarioHooks {
     /** The beginning of a log entry with the folder of a failure's files. */
     public static final String EVIDENCE = "Evidence: ";
 
+    /** The beginning of a log entry with what a process has met in a scenario that passed. */
+    public static final String MET = "Outages: ";
+
     private static final String NEEDS = "@needs-";
     private static final AtomicBoolean CANCELLED = new AtomicBoolean();
 
     private boolean hasSlot;
+    private FailureExcerpt.Subject subject = FailureExcerpt.Subject.NONE;
     private Duration endedAt = Duration.ZERO;
 
     /** Skips all further steps, after Ctrl-C. */
@@ -132,6 +138,13 @@ public final class ScenarioHooks {
         step.ifPresent(it -> theTimeline().add(TimelineEvent.Kind.STEP, "", it.getKeyword() + it.getText()));
     }
 
+    @AfterStep
+    public void noteFailedStep(Scenario scenario) {
+        if (hasSlot && scenario.isFailed()) {
+            StepTracker.findStep(theWarnings().stepNumber() - 1).ifPresent(it -> subject = StepTracker.subjectOf(it));
+        }
+    }
+
     /** Steps from a user's jar find the lab in system properties. */
     @BeforeStep
     public void publishVariables() {
@@ -189,11 +202,23 @@ public final class ScenarioHooks {
         try {
             if (scenario.isFailed() && !CANCELLED.get()) {
                 attachEvidence(scenario);
+            } else if (scenario.getStatus() == Status.PASSED) {
+                reportOutages(scenario);
             }
         } finally {
             System.clearProperty("ETCDCTL_USER");
             OnStage.drawTheCurtain();
             ScenarioLabPool.release();
+        }
+    }
+
+    private static void reportOutages(Scenario scenario) {
+        for (var process : RunProcesses.as(theOperator()).all()) {
+            var tally = OutageTally.describe(theTimeline(), process.name());
+            scenario.log(MET + tally);
+            Serenity.recordReportData()
+                    .withTitle("Outages of " + process.name())
+                    .andContents(tally);
         }
     }
 
@@ -210,7 +235,7 @@ public final class ScenarioHooks {
                     process.marks().sinceStart().text());
         }
         var folder = evidenceFolder(scenario);
-        scenario.log(EXCERPT + new TimelineText(theTimeline()).excerpt(endedAt));
+        scenario.log(EXCERPT + new FailureExcerpt(theTimeline(), subject, endedAt).text());
         scenario.log(EVIDENCE + folder);
         var linkedOnly = Set.of(FailureEvidence.PICTURE, FailureEvidence.TIMELINE);
         for (var text : texts.entrySet()) {

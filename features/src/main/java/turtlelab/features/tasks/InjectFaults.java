@@ -29,7 +29,7 @@ public final class InjectFaults {
 
     public static Performable with(FaultSpec fault) {
         return Task.where("{0} injects the fault " + fault.spelling(), (Actor actor) -> {
-            RunProcesses.as(actor).markFault();
+            RunProcesses.as(actor).prepareFault(fault);
             Waits.run(() -> RunTheLab.as(actor).lab().inject(fault));
             RunProcesses.as(actor).requireNoBypass();
         });

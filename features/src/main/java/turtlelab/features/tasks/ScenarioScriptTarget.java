@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -69,18 +68,11 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         return isStop(spec)
                 || (SIGNALS.contains(spec.kind())
                         && spec.groups().getFirst().stream()
-                                .anyMatch(it -> findProcess(it).isPresent()));
+                                .anyMatch(it -> lab.clients().findProcess(it).isPresent()));
     }
 
     private static boolean isStop(FaultSpec spec) {
         return spec.spelling().equals(FaultScript.STOP);
-    }
-
-    private Optional<String> findProcess(String client) {
-        return processes.all().stream()
-                .filter(it -> it.client().equals(client))
-                .map(BackgroundProcess::name)
-                .findFirst();
     }
 
     @Override
@@ -88,7 +80,7 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         healExpired();
         progress.accept(spec.describe()
                 + spec.duration().map(it -> ", for " + GoDuration.text(it)).orElse(""));
-        processes.markFault();
+        processes.prepareFault(spec);
         if (!isSignal(spec)) {
             injected.add(lab.inject(spec));
             processes.requireNoBypass();
@@ -97,7 +89,7 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         for (var target : spec.groups().getFirst()) {
             var end = Deadline.in(
                     spec.duration().orElse(ScriptRunner.UNLIMITED), lab.live().time());
-            var process = findProcess(target);
+            var process = lab.clients().findProcess(target);
             if (process.isPresent()) {
                 signal(spec, process.get());
                 outages.put(target, new Outage(end, () -> revive(process.get())));

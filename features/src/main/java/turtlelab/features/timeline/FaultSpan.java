@@ -9,16 +9,20 @@ import java.util.Optional;
  * A fault of a scenario, from its injection until its healing began.
  *
  * @param words what it did, with the names of its nodes
- * @param script the fault in the syntax of a script, without its duration
+ * @param script the fault in the syntax of a script, without its duration; empty if it is not to be replayed
  * @param lanes the nodes and processes that it affected
  * @param to empty while it is active; equal to {@code from} for a fault that has no duration
  */
 public record FaultSpan(
         Effect effect, String words, String script, List<String> lanes, Duration from, Optional<Duration> to) {
-    /** The effects that can end a lease before its holder can know. */
+    /** The effects that checks and scripts tell apart. The first two can end a lease before its holder can know. */
     public enum Effect {
         PROCESS_PAUSE,
         FAST_CLOCK,
+        /** The isolation of the member that serves a process. */
+        MEMBER_OUTAGE,
+        /** A client outage that ends when the process has met it, so that a script gives it no duration. */
+        SELF_ENDING,
         OTHER
     }
 
@@ -27,7 +31,7 @@ public record FaultSpan(
         return switch (effect) {
             case PROCESS_PAUSE -> lanes.contains(process);
             case FAST_CLOCK -> true;
-            case OTHER -> false;
+            case MEMBER_OUTAGE, SELF_ENDING, OTHER -> false;
         };
     }
 

@@ -14,7 +14,8 @@ public final class ReplayScript {
 
     /** The script of the faults up to this time; empty if there was none. */
     public static Optional<String> of(Timeline timeline, Duration end, long seed) {
-        var faults = timeline.faults();
+        var faults =
+                timeline.faults().stream().filter(it -> !it.script().isEmpty()).toList();
         if (faults.isEmpty()) {
             return Optional.empty();
         }
@@ -36,7 +37,9 @@ public final class ReplayScript {
                     .formatted(
                             time(fault.from().minus(origin).toMillis()),
                             fault.script(),
-                            fault.isInstant() ? "" : ", for " + time(length),
+                            fault.isInstant() || fault.effect() == FaultSpan.Effect.SELF_ENDING
+                                    ? ""
+                                    : ", for " + time(length),
                             fault.words().equals(fault.script()) ? "" : " # " + fault.words()));
         }
         return Optional.of(String.join("\n", lines) + "\n");

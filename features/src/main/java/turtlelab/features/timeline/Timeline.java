@@ -26,6 +26,7 @@ public final class Timeline {
     private final Clock clock;
     private final long startNanos;
     private final LocalTime startTime = LocalTime.now(ZoneId.systemDefault());
+    private final ClientHistory clients = new ClientHistory();
     private final EventLog general = new EventLog();
     private final Map<String, EventLog> processes = new LinkedHashMap<>();
     private final Set<String> nodes = new LinkedHashSet<>();
@@ -46,6 +47,11 @@ public final class Timeline {
     /** The time since the scenario's start. */
     public Duration now() {
         return clock.since(startNanos);
+    }
+
+    /** The processes' side of the scenario. */
+    public ClientHistory clients() {
+        return clients;
     }
 
     /** The time of day, as in the nodes' logs. */

@@ -20,7 +20,11 @@ public record TimelineEvent(long number, Duration earliest, Duration at, Kind ki
         STARTED,
         EXITED,
         OUTPUT,
-        CHECK_FAILED
+        CHECK_FAILED,
+        /** A request of a process with its result, or a change of a key. */
+        TRAFFIC,
+        /** A conclusion from the traffic. */
+        FINDING
     }
 
     /** Whether this event certainly happened before the other one. */

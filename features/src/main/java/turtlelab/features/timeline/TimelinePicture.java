@@ -29,10 +29,12 @@ public final class TimelinePicture {
     private static final String LEADER = "#a9cdf2";
     private static final String FAULT = "#ffd280";
     private static final String OUTPUT = "#55606b";
+    private static final String TRAFFIC = "#7b5cb8";
     private static final String VIOLATION = "#c4161c";
 
     private final Timeline timeline;
     private final List<TimelineEvent> events;
+    private final List<TrafficFinding> findings;
     private final Duration start;
     private final Duration end;
     private final StringBuilder svg = new StringBuilder();
@@ -41,6 +43,7 @@ public final class TimelinePicture {
     private TimelinePicture(Timeline timeline, Duration end) {
         this.timeline = timeline;
         this.end = end;
+        findings = TrafficAnalyzer.analyze(timeline);
         events = timeline.events().stream()
                 .filter(it -> it.at().compareTo(end) <= 0)
                 .toList();
@@ -61,6 +64,11 @@ public final class TimelinePicture {
         drawSeries(eventsOf(TimelineEvent.Kind.STEP), "", STEP);
         finishLane("", "steps");
         timeline.processes().forEach(this::drawProcess);
+        var changes = timeline.clients().changes().stream().map(KeyChange::line).toList();
+        if (!changes.isEmpty()) {
+            drawMarks(changes, KeyChange.LANE, TRAFFIC);
+            finishLane(KeyChange.LANE, KeyChange.LANE);
+        }
         eventsOf(TimelineEvent.Kind.CHECK_FAILED).stream()
                 .map(TimelineEvent::lane)
                 .distinct()
@@ -114,6 +122,23 @@ public final class TimelinePicture {
         });
         drawMarks(own, process, OUTPUT);
         finishLane(process, process);
+        drawTraffic(process);
+    }
+
+    /** Draws a lane with the process's requests, and above them its latest finding. */
+    private void drawTraffic(String process) {
+        var calls = timeline.clients().callsOf(process);
+        if (calls.isEmpty()) {
+            return;
+        }
+        drawMarks(calls.stream().map(ClientCall::line).toList(), process, TRAFFIC);
+        var own = findings.stream().filter(it -> it.process().equals(process)).toList();
+        drawMarks(own.stream().map(TrafficFinding::line).toList(), process, VIOLATION);
+        if (!own.isEmpty()) {
+            var text = fit(own.getLast().text(), RIGHT - LEFT);
+            drawText(Math.min(x(own.getLast().at()), RIGHT - text.length() * CHARACTER_WIDTH), y + 13, "", text);
+        }
+        finishLane("", "its requests");
     }
 
     /** Draws at most one mark for each few pixels, which bounds the picture's size. */
@@ -191,6 +216,7 @@ public final class TimelinePicture {
                 Map.entry(RUNNING, "process running"),
                 Map.entry(STATE, "in the checked state"),
                 Map.entry(OUTPUT, "output, start or exit"),
+                Map.entry(TRAFFIC, "request or change"),
                 Map.entry(LEADER, "latest Raft leader"),
                 Map.entry(FAULT, "fault"),
                 Map.entry(VIOLATION, "violation"));

@@ -12,6 +12,9 @@ import turtlelab.common.text.Printable;
 
 /** A timeline as lines of text. Output follows a bar, so that it cannot pass for another kind of event. */
 public final class TimelineText {
+    public static final String TLS_NOTE =
+            "TLS hides the requests of the processes: only their connections and the changes of keys are recorded";
+
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
     private static final int MAX_SHOWN_CHARACTERS = 200;
@@ -24,13 +27,19 @@ public final class TimelineText {
     public TimelineText(Timeline timeline) {
         this.timeline = timeline;
         events = timeline.events();
-        for (var fault : timeline.faults()) {
-            events.add(injection(fault));
-            if (fault.to().isPresent() && !fault.isInstant()) {
-                events.add(note(fault.to().get(), "healed: " + fault.words()));
-            }
-        }
+        timeline.faults().forEach(it -> events.addAll(linesOf(it)));
         events.sort(Comparator.comparing(TimelineEvent::at));
+    }
+
+    /** The events and faults in their order, without the traffic. */
+    List<TimelineEvent> events() {
+        return events;
+    }
+
+    static List<TimelineEvent> linesOf(FaultSpan fault) {
+        return fault.to().isPresent() && !fault.isInstant()
+                ? List.of(injection(fault), note(fault.to().get(), "healed: " + fault.words()))
+                : List.of(injection(fault));
     }
 
     private static TimelineEvent injection(FaultSpan fault) {
@@ -41,10 +50,16 @@ public final class TimelineText {
         return new TimelineEvent(-1, at, at, TimelineEvent.Kind.NOTE, "", text);
     }
 
-    /** All events, each also with its time of day. */
+    /** All events, each also with its time of day. The processes' output comes with their traffic. */
     public String all(boolean withOutput) {
+        var all = new ArrayList<>(events);
+        if (withOutput) {
+            all.addAll(timeline.clients().lines());
+        }
+        TrafficAnalyzer.analyze(timeline).forEach(it -> all.add(it.line()));
+        all.sort(Comparator.comparing(TimelineEvent::at));
         var text = new StringBuilder();
-        for (var event : events) {
+        for (var event : all) {
             if (withOutput || event.kind() != TimelineEvent.Kind.OUTPUT) {
                 text.append(timeline.timeOfDay(event.at()).format(TIME))
                         .append(line(event))

@@ -333,6 +333,17 @@ Rule: One node is enough
     * the process app has not printed "ERROR"
     * within 100 ms the process app prints "ERROR"
 
+  Scenario: A value that is not printed
+    * Ada puts "k/1" = "one"
+    * I start "echo one; sleep 600" as app
+    * within 9 seconds the process app prints every value under "k/"
+    * Ada puts "k/2" = "two"
+    * within 100 ms the process app prints every value under "k/"
+
+  Scenario: No value to print
+    * I start "sleep 600" as app
+    * within 100 ms the process app prints every value under "k/"
+
   Scenario: A process that is silent because it is dead
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
