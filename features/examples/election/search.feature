@@ -5,6 +5,6 @@ Feature: A scheduler under random faults
     Given a healthy cluster of 3 nodes
     And I start "./scheduler" as first
     And I start "./scheduler" as second
-    When random faults are injected for 30 seconds
+    When random faults including client outages are injected for 30 seconds
     Then no two of the processes first and second were ever between "leading" and "stepped down"
     And exactly one of the processes first and second last printed "leading" rather than "stepped down" within 20 seconds

@@ -21,6 +21,7 @@ import turtlelab.features.timeline.Timeline;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.event.LabPoller;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -169,6 +170,12 @@ public final class ScenarioLab {
     /** Whether scenarios may destroy its data. */
     public boolean isDisposable() {
         return site.isDisposable();
+    }
+
+    /** Whether the lab supports this fault, and may lose what it destroys. */
+    public boolean allows(FaultSpec fault) {
+        return new SupportedFaults(live).unsupportedReason(fault).isEmpty()
+                && (isDisposable() || !fault.kind().isIrreversible());
     }
 
     /** Skips the scenario in the user's lab, where this action could not be undone. */

@@ -10,6 +10,16 @@ public final class ScenarioWarnings {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final AtomicInteger stepNumber = new AtomicInteger();
     private String location = "";
+    private boolean hadRandomFaults;
+
+    /** Notes a step of random faults, which is expected to disturb every process. */
+    public void noteRandomFaults() {
+        hadRandomFaults = true;
+    }
+
+    public boolean hadRandomFaults() {
+        return hadRandomFaults;
+    }
 
     /** Notes that the step at this {@code FILE:LINE} begins. */
     public void beginStep(String stepLocation) {

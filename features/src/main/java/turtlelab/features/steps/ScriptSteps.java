@@ -2,6 +2,7 @@ package turtlelab.features.steps;
 
 import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
+import static turtlelab.features.steps.StepParameters.theWarnings;
 
 import io.cucumber.java.Before;
 import io.cucumber.java.Scenario;
@@ -16,11 +17,10 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.process.BackgroundProcess;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.features.tasks.ScenarioScriptTarget;
-import turtlelab.labctl.fault.SupportedFaults;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.schedule.ApplicationScript;
 import turtlelab.labctl.fault.schedule.ApplicationScript.OptionalFault;
-import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
 import turtlelab.labctl.fault.schedule.ScriptParser;
@@ -51,8 +51,10 @@ public final class ScriptSteps {
 
     @StepDoc(
             order = 2,
-            value = "Adds `process pauses`, `fast clocks`, or both with `and`. Only fencing protects against these."
-                    + " Fast clocks need turtled.")
+            value = "Adds `client outages`, `process pauses` or `fast clocks`, or several with `and`."
+                    + " With client outages, each process gets those that it can meet, after its restarts,"
+                    + " and the last one may stay until the lab is healed."
+                    + " Only fencing protects against the other two, and fast clocks need turtled.")
     @When("random faults including {extras} are injected for {duration}")
     public void injectRandomWith(Set<OptionalFault> extras, Duration length) throws InterruptedException {
         if (length.toSeconds() < 1 || length.compareTo(Duration.ofDays(1)) > 0) {
@@ -62,18 +64,25 @@ public final class ScriptSteps {
         if (extras.contains(OptionalFault.FAST_CLOCK)) {
             InjectFaults.skipUnlessPossible(lab, FaultSpec.parse(ApplicationScript.FAST_CLOCK));
         }
-        var supported = new SupportedFaults(lab.live());
+        boolean hasOutages = extras.contains(OptionalFault.CLIENT_OUTAGE);
         var cluster = new RandomScript(
                 RunSettings.current().seed() + SEED_STRIDE * randomSteps++,
                 length,
                 new ClusterProbe(lab.live()).examine().voters(),
                 it -> supported.allowsAtRandom(it)
-                        && (lab.isDisposable() || !it.kind().isIrreversible()));
+                        && (lab.isDisposable() || !it.kind().isIrreversible())
+                        // To a client, the loss of a member's data is only a slow kill.
+                        && !(hasOutages && it.kind().effect() == FaultKind.Effect.DAMAGE));
         var clients = RunProcesses.as(theOperator()).all().stream()
                 .filter(BackgroundProcess::isRunning)
                 .map(BackgroundProcess::client)
                 .toList();
-        run(ApplicationScript.generate(cluster, clients, extras));
+        theWarnings().noteRandomFaults();
+        createTarget()
+                .runRandom(
+                        ApplicationScript.generate(cluster, clients, extras),
+                        ApplicationScript.pickLastingOutage(cluster.seed(), clients)
+                                .filter(_ -> hasOutages));
     }
 
     @StepDoc(
@@ -82,17 +91,17 @@ public final class ScriptSteps {
                     + " its faults. It can also `kill`, `stop`, `restart` and `pause` a started process.")
     @When("the fault script {string} is run")
     public void runNamed(String name) throws InterruptedException {
-        run(new ScriptCatalog(RunSettings.current().session().folder()).script(name));
+        createTarget().run(new ScriptCatalog(RunSettings.current().session().folder()).script(name));
     }
 
     @StepDoc(order = 4, value = "The same with a doc string.")
     @When("this fault script is run:")
     public void runDocString(String text) throws InterruptedException {
-        run(ScriptParser.parse("the script", text));
+        createTarget().run(ScriptParser.parse("the script", text));
     }
 
-    private void run(FaultScript script) throws InterruptedException {
+    private ScenarioScriptTarget createTarget() {
         Consumer<String> progress = it -> Objects.requireNonNull(scenario).log(ScenarioHooks.FAULT + it);
-        new ScenarioScriptTarget(theLab(), RunProcesses.as(theOperator()), progress).run(script);
+        return new ScenarioScriptTarget(theLab(), RunProcesses.as(theOperator()), progress);
     }
 }

@@ -20,6 +20,7 @@ import turtlelab.labctl.fault.schedule.ApplicationScript;
 /** The Cucumber parameter types of the steps, and the operator actor. */
 public final class StepParameters {
     private static final String NAME = "[\\p{L}][\\p{L}\\p{N}_.-]*";
+    private static final String EXTRA = "(?:client outages|process pauses|fast clocks)";
     private static final String TIME = "([0-9]{1,6}) ?(milliseconds?|ms|seconds?|minutes?)";
 
     /** A client of the cluster, with its own login, watch, lease and lock. */
@@ -74,7 +75,7 @@ public final class StepParameters {
     }
 
     /** The faults that random ones include only on request. */
-    @ParameterType("process pauses and fast clocks|fast clocks and process pauses|process pauses|fast clocks")
+    @ParameterType(EXTRA + "(?:(?:, |,? and )" + EXTRA + ")*")
     public Set<ApplicationScript.OptionalFault> extras(String words) {
         var faults = EnumSet.noneOf(ApplicationScript.OptionalFault.class);
         if (words.contains("pauses")) {
@@ -82,6 +83,9 @@ public final class StepParameters {
         }
         if (words.contains("clocks")) {
             faults.add(ApplicationScript.OptionalFault.FAST_CLOCK);
+        }
+        if (words.contains("outages")) {
+            faults.add(ApplicationScript.OptionalFault.CLIENT_OUTAGE);
         }
         return faults;
     }

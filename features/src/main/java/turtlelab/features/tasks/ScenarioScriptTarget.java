@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,6 +35,8 @@ public final class ScenarioScriptTarget implements ScriptTarget {
     /** The faults that the lab's fault file does not hold, by the name of their client or node. */
     private final Map<String, Outage> outages = new LinkedHashMap<>();
 
+    private Optional<RandomOutageInjector> randomOutages = Optional.empty();
+
     private record Outage(Deadline end, Waits.Blocking healing) {}
 
     /** Creates a target that announces each fault in one line. */
@@ -50,6 +53,19 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         new ScriptRunner(time, this, () -> {}).run(script, true, Deadline.in(ScriptRunner.UNLIMITED, time));
     }
 
+    /** Runs generated faults without the outages that cannot happen, and then injects one that is not healed. */
+    public void runRandom(FaultScript script, Optional<FaultSpec> lasting) throws InterruptedException {
+        randomOutages = Optional.of(new RandomOutageInjector(lab, progress));
+        run(script);
+        if (lasting.isPresent()) {
+            inject(lasting.get(), true);
+        }
+    }
+
+    private boolean isRandomOutage(FaultSpec spec) {
+        return randomOutages.isPresent() && spec.kind().isClientOutage();
+    }
+
     private void check(FaultSpec spec) {
         if (isSignal(spec)) {
             var known = new ArrayList<>(
@@ -58,7 +74,7 @@ public final class ScenarioScriptTarget implements ScriptTarget {
                 lab.turtles().forEach(it -> known.add(it.name()));
             }
             spec.groups().getFirst().forEach(it -> InvalidFaultException.oneOf("process", it, known));
-        } else {
+        } else if (!isRandomOutage(spec)) {
             InjectFaults.skipUnlessPossible(lab, spec);
             new SupportedFaults(lab.live()).require(spec);
         }
@@ -78,9 +94,16 @@ public final class ScenarioScriptTarget implements ScriptTarget {
     @Override
     public void inject(FaultSpec spec, boolean force) throws InterruptedException {
         healExpired();
+        if (isRandomOutage(spec) && !randomOutages.orElseThrow().applies(spec)) {
+            return;
+        }
         progress.accept(spec.describe()
                 + spec.duration().map(it -> ", for " + GoDuration.text(it)).orElse(""));
         processes.prepareFault(spec);
+        if (isRandomOutage(spec)) {
+            randomOutages.orElseThrow().inject(spec).ifPresent(injected::add);
+            return;
+        }
         if (!isSignal(spec)) {
             injected.add(lab.inject(spec));
             processes.requireNoBypass();

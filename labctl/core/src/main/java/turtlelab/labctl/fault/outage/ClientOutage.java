@@ -22,7 +22,7 @@ public abstract class ClientOutage {
         var kind = spec.kind();
         boolean isTls = lab.spec().tls();
         if (isTls && OutageRequirements.needsTraffic(kind)) {
-            throw context.notMet("it needs the client's requests, which TLS hides. Run it on a lab without TLS");
+            throw context.notMet("it needs the client's requests, which TLS hides", "run it on a lab without TLS");
         }
         var state = context.await(it -> OutageRequirements.findLack(kind, it, isTls));
         return switch (kind) {

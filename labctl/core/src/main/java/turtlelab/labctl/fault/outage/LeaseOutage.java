@@ -30,9 +30,10 @@ final class LeaseOutage extends ClientOutage {
         for (var lease : leases) {
             while (isAlive(lease)) {
                 if (deadline.isOver()) {
-                    throw context.notMet("%s has a TTL of %d s, and is still alive after %d s."
-                                    .formatted(TrafficEvent.Lease.describe(lease.id()), lease.ttl(), limit.toSeconds())
-                            + " See whether something renews it without the client's endpoints");
+                    throw context.notMet(
+                            "%s has a TTL of %d s, and is still alive after %d s"
+                                    .formatted(TrafficEvent.Lease.describe(lease.id()), lease.ttl(), limit.toSeconds()),
+                            "see whether something renews it without the client's endpoints");
                 }
                 time.pause(POLL_INTERVAL);
             }
@@ -47,13 +48,14 @@ final class LeaseOutage extends ClientOutage {
                 continue;
             }
             if (lease.ttl() > MAX_TTL.toSeconds()) {
-                throw context.notMet("%s has a TTL of %d s. Use at most %d s in this test"
-                        .formatted(TrafficEvent.Lease.describe(lease.id()), lease.ttl(), MAX_TTL.toSeconds()));
+                throw context.notMet(
+                        "%s has a TTL of %d s".formatted(TrafficEvent.Lease.describe(lease.id()), lease.ttl()),
+                        "use at most %d s in this test".formatted(MAX_TTL.toSeconds()));
             }
             live.add(lease);
         }
         if (live.isEmpty()) {
-            throw context.notMet("all its leases have ended already. Wait until it has a new one");
+            throw context.notMet("all its leases have ended already", "wait until it has a new one");
         }
         return live;
     }

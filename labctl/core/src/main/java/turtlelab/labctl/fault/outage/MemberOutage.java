@@ -16,7 +16,7 @@ final class MemberOutage extends ClientOutage {
     MemberOutage(OutageContext context, String node) {
         super(context);
         if (context.lab().spec().nodes().size() < 3) {
-            throw context.notMet("the other members would have no quorum. Use a lab of at least 3 nodes");
+            throw context.notMet("the other members would have no quorum", "use a lab of at least 3 nodes");
         }
         member = context.lab().spec().node(node);
     }
@@ -35,7 +35,7 @@ final class MemberOutage extends ClientOutage {
     public void complete() throws InterruptedException {
         var lab = context.lab();
         if (!Deadline.in(FaultActions.startTimeout(lab), lab.time()).await(POLL_INTERVAL, this::hasLostItsLeader)) {
-            throw context.notMet(member.name() + " does not report the loss of its leader. See `labctl status`");
+            throw context.notMet(member.name() + " does not report the loss of its leader", "see `labctl status`");
         }
         context.cluster().avoid(member);
         var _ = context.cluster().revision(); // waits until the others have a leader

@@ -26,13 +26,14 @@ record OutageContext(LiveLab lab, FaultSpec spec, OutageOptions options, OutageC
         if (lack.isEmpty()) {
             return state;
         }
-        var reason = "after %d s, %s".formatted(options.timeout().toSeconds(), lack.get());
+        var reason = "%s (waited %d s)".formatted(lack.get(), options.timeout().toSeconds());
         if (state.count(TrafficEvent.Kind.CONNECTION) == 0) {
-            throw notMet(reason + ". It has never used its endpoints: make it connect to its ETCDCTL_ENDPOINTS");
+            throw notMet("it has never used its endpoints", "make it connect to its ETCDCTL_ENDPOINTS");
         }
         boolean isPartial = !lab.spec().tls() && state.count(TrafficEvent.Kind.UNDECODED) > 0;
-        throw notMet(reason + (isPartial ? ", as far as its traffic could be decoded" : "")
-                + ". Leave this outage out if the client does not work that way");
+        throw notMet(
+                reason + (isPartial ? ", as far as its traffic could be decoded" : ""),
+                "leave this outage out if the client does not work that way");
     }
 
     /** Waits until the client has had an event of one of these kinds since the earlier state. */
@@ -50,7 +51,7 @@ record OutageContext(LiveLab lab, FaultSpec spec, OutageOptions options, OutageC
         }
     }
 
-    OutageNotMetException notMet(String reason) {
-        return new OutageNotMetException("`%s %s` cannot happen: %s".formatted(spec.spelling(), client(), reason));
+    OutageNotMetException notMet(String reason, String fix) {
+        return new OutageNotMetException(spec.spelling() + " " + client(), reason, fix);
     }
 }

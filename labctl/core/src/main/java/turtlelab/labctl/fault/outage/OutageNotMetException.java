@@ -6,7 +6,15 @@ import turtlelab.drivers.exec.LabException;
 public final class OutageNotMetException extends LabException {
     private static final long serialVersionUID = 1;
 
-    OutageNotMetException(String message) {
-        super(LabException.Kind.REFUSED, message);
+    private final String reason;
+
+    OutageNotMetException(String outage, String reason, String fix) {
+        super(LabException.Kind.REFUSED, "`%s` cannot happen, since %s: %s".formatted(outage, reason, fix));
+        this.reason = reason;
+    }
+
+    /** The reason as a clause, without the advice. */
+    public String reason() {
+        return reason;
     }
 }

@@ -9,7 +9,7 @@ final class SilenceOutage extends ClientOutage {
     @Override
     public void complete() throws InterruptedException {
         if (context.probe().read().silentConnections() == 0) {
-            throw context.notMet("it closed its connections before they went silent. Leave this outage out");
+            throw context.notMet("it closed its connections before they went silent", "leave this outage out");
         }
         context.changeKeys();
     }

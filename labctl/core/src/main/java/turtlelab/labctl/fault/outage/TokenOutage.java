@@ -24,7 +24,7 @@ final class TokenOutage extends ClientOutage {
                 .clientConfig()
                 .credentials()
                 .login()
-                .orElseThrow(() -> context.notMet("labctl has no login. Set ETCDCTL_USER to root:PASSWORD"));
+                .orElseThrow(() -> context.notMet("labctl has no login", "set ETCDCTL_USER to root:PASSWORD"));
         if (login.user().equals(before.user())) {
             cluster.update(it -> it.accounts().changePassword(login.user(), login.password()));
         } else {
@@ -45,6 +45,6 @@ final class TokenOutage extends ClientOutage {
         context.awaitEvent(
                 before,
                 Set.of(TrafficEvent.Kind.TOKEN_REFUSED, TrafficEvent.Kind.LOGIN),
-                "no request of it has been refused, and an open watch needs no token");
+                "it has sent no request that needs its token");
     }
 }

@@ -54,13 +54,15 @@ final class WatchOutage extends ClientOutage {
         var deadline = Deadline.in(context.options().timeout(), context.lab().time());
         long missed = context.cluster().call(it -> findWatchedChange(it, cutAt, deadline));
         if (missed == 0) {
-            throw context.notMet(describeNoChange() + ". Let labctl change such keys, with `--change-keys PREFIX`"
-                    + " or `Given the keys under \"PREFIX\" change during every outage`");
+            throw context.notMet(
+                    describeNoChange(),
+                    "let labctl change such keys, with `--change-keys PREFIX`"
+                            + " or `Given the keys under \"PREFIX\" change during every outage`");
         }
         while (needsLaterRevision && context.cluster().revision() == missed) {
             if (deadline.isOver()) {
                 throw context.notMet(
-                        "it has missed only the latest revision, which a compaction keeps. Change more keys");
+                        "it has missed only the latest revision, which a compaction keeps", "change more keys");
             }
             context.lab().time().pause(POLL_INTERVAL);
         }
@@ -90,7 +92,7 @@ final class WatchOutage extends ClientOutage {
         var before = readV2Keys();
         var deadline = Deadline.in(context.options().timeout(), context.lab().time());
         if (!deadline.await(POLL_INTERVAL, () -> !readV2Keys().equals(before))) {
-            throw context.notMet(describeNoChange() + ". Run a program that writes such v2 keys meanwhile");
+            throw context.notMet(describeNoChange(), "run a program that writes such v2 keys meanwhile");
         }
     }
 

@@ -3,9 +3,12 @@ package turtlelab.labctl.fault.schedule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /**
@@ -20,6 +23,8 @@ public final class ApplicationScript {
 
     private static final long MAX_OUTAGE_MILLIS = 60_000;
     private static final long MIN_FAULT_MILLIS = 500;
+    private static final List<FaultKind> CLIENT_OUTAGES =
+            Stream.of(FaultKind.values()).filter(FaultKind::isClientOutage).toList();
     private static final List<String> OUTAGES = List.of("isolate %s", "isolate %s", "isolate %s, one-way out");
     private static final List<String> SHORT_FAULTS = List.of(
             "kill %s",
@@ -39,10 +44,11 @@ public final class ApplicationScript {
     private final long endMillis;
     private long nowMillis;
 
-    /** A fault that no leader can notice in time, so that only an application with fencing survives it. */
+    /** What a script has only on request. No leader can notice the first two in time, so they need fencing. */
     public enum OptionalFault {
         PROCESS_PAUSE,
-        FAST_CLOCK
+        FAST_CLOCK,
+        CLIENT_OUTAGE
     }
 
     private ApplicationScript(RandomScript cluster, List<String> processes, Set<OptionalFault> optional) {
@@ -65,8 +71,25 @@ public final class ApplicationScript {
                 new ApplicationScript(cluster, processes, optional).write());
     }
 
+    /**
+     * The outage that two of three seeds leave in force after a script with client outages. Healing would rescue a
+     * client that is stuck on an isolated member or a silent connection.
+     */
+    public static Optional<FaultSpec> pickLastingOutage(long seed, List<String> processes) {
+        int choice = Math.floorMod(seed, 3);
+        if (choice == 0 || processes.isEmpty()) {
+            return Optional.empty();
+        }
+        var kind = choice == 1 ? FaultKind.ISOLATE_MEMBER : FaultKind.SILENCE;
+        return Optional.of(
+                FaultSpec.parse(kind.label() + " " + processes.get(Math.floorMod(seed / 3, processes.size()))));
+    }
+
     private String write() {
         nowMillis = Math.min(1000, endMillis / 10);
+        if (optional.contains(OptionalFault.CLIENT_OUTAGE)) {
+            return writeWithClientOutages();
+        }
         for (int rounds = random.nextInt(2); nowMillis < endMillis; rounds = random.nextInt(6, 12)) {
             for (int i = 0; i < rounds; i++) {
                 addShortRound();
@@ -75,6 +98,41 @@ public final class ApplicationScript {
             processes.forEach(this::addOutage);
         }
         return text + "at %dms: heal".formatted(endMillis);
+    }
+
+    /** Only the first third restarts processes, since a restart would repair what an outage has broken. */
+    private String writeWithClientOutages() {
+        do {
+            addShortRound();
+        } while (nowMillis < endMillis / 3);
+        do {
+            if (optional.contains(OptionalFault.PROCESS_PAUSE) || optional.contains(OptionalFault.FAST_CLOCK)) {
+                processes.forEach(this::addOutage);
+            }
+            addClientOutages();
+            long length = random.nextLong(2500, 4500);
+            add(cluster.pickAny(random).orElse("kill all, force"), length);
+            nowMillis = Math.max(nowMillis, Math.min(endMillis, nowMillis + length + 1000));
+        } while (nowMillis < endMillis);
+        return text + "at %dms: heal".formatted(nowMillis);
+    }
+
+    /** Gives each process every outage, even if that takes longer than the script was meant to. */
+    private void addClientOutages() {
+        var kinds = new ArrayList<>(CLIENT_OUTAGES);
+        Collections.shuffle(kinds, random);
+        // Each outage is followed by a pause, and the two that last take four pauses each.
+        long pause =
+                Math.clamp((endMillis - nowMillis) / (15L * Math.max(1, processes.size())), MIN_FAULT_MILLIS, 4000);
+        for (var kind : kinds) {
+            Collections.shuffle(processes, random);
+            for (var process : processes) {
+                long length = kind.isInstant() ? 0 : 4 * pause;
+                text.append("at %dms: %s %s%s%n"
+                        .formatted(nowMillis, kind.label(), process, length == 0 ? "" : ", for " + length + "ms"));
+                nowMillis += length + pause;
+            }
+        }
     }
 
     private void addShortRound() {

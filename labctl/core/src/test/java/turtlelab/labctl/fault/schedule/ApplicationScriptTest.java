@@ -6,7 +6,11 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.quorum.Voters;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -54,5 +58,32 @@ class ApplicationScriptTest {
         assertThat(faults(generate(1, 3600, EnumSet.allOf(OptionalFault.class))))
                 .map(FaultSpec::describe)
                 .contains("pause one", ApplicationScript.FAST_CLOCK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void eachProcessGetsEveryClientOutageAfterItsRestartsAndTheClusterIsStillReached(int count) {
+        var processes = IntStream.range(0, count).mapToObj(it -> "app" + it).toList();
+        for (int seed = 0; seed < 40; seed++) {
+            var cluster = new RandomScript(seed, Duration.ofSeconds(30), Voters.of(3, 0), _ -> true);
+            var faults = faults(ApplicationScript.generate(cluster, processes, Set.of(OptionalFault.CLIENT_OUTAGE)));
+            assertThat(faults.stream()
+                            .filter(it -> it.kind().isClientOutage())
+                            .map(FaultSpec::describe)
+                            .distinct())
+                    .hasSize(7 * count);
+            assertThat(faults.stream()
+                            .dropWhile(it -> !it.kind().isClientOutage())
+                            .map(FaultSpec::describe))
+                    .noneMatch(it -> it.matches("(kill|restart) app."));
+            assertThat(faults).filteredOn(it -> !it.describe().contains("app")).hasSizeGreaterThan(1);
+        }
+    }
+
+    @Test
+    void threeConsecutiveSeedsLeaveEachLastingOutageOnce() {
+        assertThat(Stream.of(7, 8, 9).flatMap(it -> ApplicationScript.pickLastingOutage(it, List.of("app")).stream()))
+                .map(FaultSpec::describe)
+                .containsExactly("isolate-member app", "silence app");
     }
 }

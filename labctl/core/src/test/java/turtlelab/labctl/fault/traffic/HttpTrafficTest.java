@@ -77,8 +77,8 @@ class HttpTrafficTest extends TrafficFixture {
         tap = connect();
         assertThat(call("kv/txn", txn, applied)).isTrue();
         assertThat(lines().get(2))
-                .isEqualTo(
-                        "RESPONSE_LOST txn if mod(k) = 0 then put k = \"\": succeeded at revision 0: this response was lost");
+                .isEqualTo("RESPONSE_LOST txn if mod(k) = 0 then put k = \"\": succeeded at revision 0:"
+                        + " this response was lost");
     }
 
     @Test
