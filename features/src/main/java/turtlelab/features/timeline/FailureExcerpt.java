@@ -36,8 +36,7 @@ public final class FailureExcerpt {
                 .toList();
         var changes = timeline.clients().changes();
         prefixes = subject.texts().stream()
-                .filter(text -> named.isEmpty()
-                        && changes.stream().anyMatch(it -> it.key().startsWith(text)))
+                .filter(text -> changes.stream().anyMatch(it -> it.key().startsWith(text)))
                 .limit(1)
                 .toList();
         processes = named.isEmpty() ? timeline.processes() : named;
@@ -66,7 +65,7 @@ public final class FailureExcerpt {
     }
 
     private boolean concerns(TrafficFinding finding) {
-        if (prefixes.isEmpty()) {
+        if (prefixes.isEmpty() || !processes.contains(finding.process())) {
             return processes.contains(finding.process());
         }
         return finding.keys().isEmpty()
@@ -109,14 +108,9 @@ public final class FailureExcerpt {
                 .filter(it -> it.at().compareTo(failedAt) <= 0 && !others.contains(it.lane()))
                 .toList();
         lines.addAll(last(1, events.stream().filter(it -> it.kind() == TimelineEvent.Kind.STEP)));
-        lines.addAll(
-                findings.isEmpty()
-                        ? last(LAST_EVENTS, events.stream())
-                        : last(
-                                LAST_OF_TRAFFIC,
-                                events.stream()
-                                        .filter(it -> it.kind() == TimelineEvent.Kind.OUTPUT
-                                                || it.kind() == TimelineEvent.Kind.EXITED)));
+        var output = events.stream()
+                .filter(it -> it.kind() == TimelineEvent.Kind.OUTPUT || it.kind() == TimelineEvent.Kind.EXITED);
+        lines.addAll(findings.isEmpty() ? last(LAST_EVENTS, events.stream()) : last(LAST_OF_TRAFFIC, output));
         for (var process : processes) {
             var calls = history.callsOf(process).stream()
                     .filter(it -> concerns(it) && !it.is(history.isEncrypted() ? Kind.UNDECODED : Kind.CONNECTION));

@@ -103,7 +103,7 @@ final class TrafficAnalyzer {
         var watches = callsAfter(
                         Duration.ZERO, Kind.WATCH_CREATED, Kind.WATCH_CLOSED, Kind.WATCH_BROKEN, Kind.WATCH_COMPACTED)
                 .toList();
-        var received = callsAfter(Duration.ZERO, Kind.WATCH_EVENTS, Kind.READ, Kind.SERIALIZABLE_READ)
+        var received = callsAfter(Duration.ZERO, Kind.WATCH_EVENTS, Kind.READ, Kind.SERIALIZABLE_READ, Kind.WRITE)
                 .toList();
         var missed = changes.stream()
                 .filter(it ->
@@ -122,14 +122,14 @@ final class TrafficAnalyzer {
                 .filter(it -> it.at().compareTo(watch.at()) > 0
                         && it.event().keys().equals(watch.event().keys()))
                 .toList();
+        var revisions =
+                new TrafficEvent.Revisions(first.revision(), missed.getLast().revision());
         var text = "%s never received or read %s of %s (%s), the first%s"
                 .formatted(
                         process,
                         OutageTally.count(missed.size(), "change", "changes"),
                         watch.event().keys().getFirst().describe(),
-                        new TrafficEvent.Revisions(
-                                        first.revision(), missed.getLast().revision())
-                                .describe(),
+                        revisions.describe(),
                         during(first.at()));
         if (later.isEmpty() && watch.is(Kind.WATCH_CREATED)) {
             text += "; its watch stayed on its connection to " + watch.node();

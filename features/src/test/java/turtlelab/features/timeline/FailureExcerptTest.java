@@ -144,4 +144,15 @@ class FailureExcerptTest {
         call(31, event(Kind.LOGIN));
         assertThat(excerptOf("api")).doesNotContain("was refused");
     }
+
+    @Test
+    void aStepWithAProcessAndAPrefixLeavesOutOtherKeys() throws Exception {
+        missChanges();
+        loseLeaseAt(15);
+        var subject = new FailureExcerpt.Subject(List.of("api"), List.of("config/"));
+
+        assertThat(new FailureExcerpt(timeline, subject, END).text())
+                .contains("never received")
+                .doesNotContain("expired");
+    }
 }
