@@ -6,14 +6,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.labctl.fault.model.FaultKind;
 
-/** A search for the steps that share most words with an undefined one; rare words count most. */
+/**
+ * A search for the steps that share most words with an undefined one; rare words count most. It never offers the
+ * opposite claim.
+ */
 final class NearestSteps {
     private static final int SUGGESTIONS = 3;
     private static final double DESCRIPTION_WEIGHT = 0.5;
+    private static final Pattern NEGATION = Pattern.compile("(?i)\\b(no|not|never|cannot|nothing)\\b");
+
+    /** The patterns that can deny something without such a word. */
+    private static final Pattern MAY_DENY = Pattern.compile("\\{count}|fail|gone|denied|unhealthy|exit");
+
     private static final Set<String> FILLERS = Set.of(
             "",
             "a",
@@ -38,8 +47,26 @@ final class NearestSteps {
             "ms",
             "s");
     private static final Map<String, String> SYNONYMS = Map.of(
-            "node", "turtle", "member", "turtle", "cluster", "lab", "write", "put", "get", "read", "elect", "agree",
-            "latency", "delay", "output", "print");
+            "node",
+            "turtle",
+            "member",
+            "turtle",
+            "cluster",
+            "lab",
+            "write",
+            "put",
+            "get",
+            "read",
+            "elect",
+            "agree",
+            "latency",
+            "delay",
+            "output",
+            "print",
+            "never",
+            "not",
+            "disconnect",
+            "cut");
 
     private final List<Candidate> candidates = new ArrayList<>();
 
@@ -58,8 +85,12 @@ final class NearestSteps {
     }
 
     List<String> to(String step) {
-        var wanted = words(step.replaceAll("\"[^\"]*\"|'[^']*'", " string "));
+        var text = step.replace("n't ", " not ").replaceAll("\"[^\"]*\"|'[^']*'", " string ");
+        var wanted = words(text);
+        boolean isNegative = NEGATION.matcher(text).find();
         return candidates.stream()
+                .filter(it -> NEGATION.matcher(it.pattern()).find() == isNegative
+                        || MAY_DENY.matcher(it.pattern()).find())
                 .sorted(Comparator.comparingDouble(it -> -score(wanted, it)))
                 .limit(SUGGESTIONS)
                 .map(Candidate::pattern)

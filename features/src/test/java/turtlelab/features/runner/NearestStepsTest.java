@@ -22,4 +22,20 @@ class NearestStepsTest {
     void aNaturalWordingLeadsToItsStep(String written, String pattern) {
         assertThat(new NearestSteps(StepCatalog.steps()).to(written)).contains(pattern);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "the process app never printed \"ERROR\" | has not printed | prints",
+                "the key \"k\" does not exist | reads no | exists",
+                "the key \"k\" doesn't exist | reads no | exists",
+                "the process app has printed \"up\" | prints | not print",
+                "the process app is disconnected | is cut off | reconnected"
+            })
+    void theOppositeStepIsNotSuggested(String written, String meant, String opposite) {
+        assertThat(new NearestSteps(StepCatalog.steps()).to(written))
+                .anyMatch(it -> it.contains(meant))
+                .noneMatch(it -> it.contains(opposite));
+    }
 }
