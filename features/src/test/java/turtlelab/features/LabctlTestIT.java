@@ -146,7 +146,7 @@ class LabctlTestIT {
     @Tag(LongTags.EXTENDED)
     void theStarterFeaturePasses() throws Exception {
         assertThat(lab.script("labctl test --init; labctl test --strict --fail-on-warning --no-html starter.feature"))
-                .contains("2 passed");
+                .contains("5 passed", "1 compacted watch");
         assertThat(lab.run("test --init").output()).contains("already exists");
     }
 

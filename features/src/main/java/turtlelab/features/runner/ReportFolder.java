@@ -83,6 +83,7 @@ record ReportFolder(Path path) {
         }
         try {
             Files.createFile(Files.createDirectories(path).resolve(MARKER));
+            Files.writeString(path.resolve(".gitignore"), "*\n");
         } catch (IOException e) {
             throw LabException.invalid("cannot write the report to %s (%s): name another folder with --report"
                     .formatted(path, IoErrors.describe(e)));

@@ -1,4 +1,4 @@
-# Replace the etcdctl command by your application. It finds the cluster in ETCDCTL_ENDPOINTS.
+# Replace the shell loop by your application. It finds the cluster in ETCDCTL_ENDPOINTS.
 # Run it with `labctl test --strict --fail-on-warning starter.feature`. `labctl test --steps` lists all steps.
 Feature: My application under faults
 
@@ -6,7 +6,8 @@ Feature: My application under faults
     Given a healthy cluster of 3 nodes
     And the initial keys:
       | config/colour | red |
-    And I start "etcdctl watch --rev 1 config/colour" as app
+    And the keys under "config/" change during every outage
+    And I start "while :; do etcdctl watch --prefix --rev 1 config/; etcdctl get --prefix config/; done" as app
     And the process app prints "red" within 20 seconds
 
   Scenario: It sees a change after the leader has crashed
@@ -14,9 +15,18 @@ Feature: My application under faults
     And admin puts "config/colour" = "green"
     Then the process app prints "green" within 30 seconds
 
-  Scenario: It catches up after losing its connection
-    When the process app is cut off from the cluster
-    And admin puts "config/colour" = "blue"
-    Then for 2 seconds the process app does not print "blue"
-    When the process app is reconnected
-    Then the process app prints "blue" within 30 seconds
+  Scenario Outline: It catches up when <outage>
+    When <outage>
+    Then the process app prints every value under "config/" within 60 seconds
+
+    Examples:
+      | outage                                                  |
+      | the watches of the process app break                    |
+      | the watches of the process app fall behind a compaction |
+      | the member of the process app is isolated               |
+      | the connections of the process app go silent            |
+      # Add these rows if your application has a lease, writes keys, or logs in.
+      # For the last, also add `And authentication is enabled` before it starts.
+      # | the leases of the process app expire          |
+      # | a write of the process app loses its response |
+      # | the token of the process app becomes invalid  |
