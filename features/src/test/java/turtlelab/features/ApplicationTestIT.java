@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,5 +159,58 @@ class ApplicationTestIT {
                 test(feature("When turtle1 is killed\nThen the others agree on a new leader within 0 ms") + STRICT, 7);
 
         assertThat(failure(results)).endsWith("another leader than turtle1: expected yes, but it was no");
+    }
+
+    @Test
+    void randomFaultsWithoutAnAssertionAreReported() throws Exception {
+        var results =
+                test("--dry-run " + feature("When random faults are injected for 9 seconds\nAnd the lab is healed"), 0);
+
+        assertThat(Json.texts(results.path("warnings")))
+                .containsExactly("my.feature:4: no step checks anything after these faults: add one with Then");
+    }
+
+    @Test
+    void theReportOfAMissingKeyNamesItsExpiredLeaseAndHasOnlyTheAssetsThatItUses() throws Exception {
+        var results = test(feature("""
+                        And I start "etcdctl lock --ttl %d jobs; sleep 600" as app
+                        And there is 1 key under "jobs/" within 60 seconds
+                        When the leases of the process app expire
+                        Then there is 1 key under "jobs/"
+                        """.formatted(TestTimeouts.seconds(6))), 7);
+
+        var report = folder.resolve("labctl-report");
+        for (var file : List.of("../output", "junit.xml", "index.html")) {
+            assertThat(report.resolve(file))
+                    .content()
+                    .contains("of app expired during `expire-leases app`, and deleted jobs/");
+        }
+        assertThat(script(results)).content().endsWith(": expire-leases app\n");
+        var assets = Pattern.compile("(?:src|href)=\"([^\":]+\\.(?:css|js|png))\"")
+                .matcher(Files.readString(report.resolve("index.html")));
+        assertThat(assets.results().map(it -> report.resolve(it.group(1))))
+                .isNotEmpty()
+                .allMatch(Files::exists);
+        try (var files = Files.walk(report)) {
+            assertThat(files.count()).isLessThan(300);
+        }
+    }
+
+    @Test
+    @Tag(LongTags.EXTENDED)
+    void underTlsAWatchStillBreaksAndTheReportSaysWhatIsHidden() throws Exception {
+        var results = test(feature("""
+                        And admin puts "config/colour" = "red"
+                        And the keys under "config/" change during every outage
+                        And I start "etcdctl watch --prefix --rev 1 config/" as app
+                        And the process app prints "red" within 60 seconds
+                        When the watches of the process app break
+                        Then the process app prints every value under "config/" within 60 seconds
+                        When a write of the process app loses its response
+                        """) + " --tls --no-html", 7);
+
+        assertThat(failure(results)).contains("`lose-response app` cannot happen", "TLS hides");
+        assertThat(results.findPath("excerpt").asText())
+                .contains("the connection was reset", "config/outage-3 = ", "TLS hides");
     }
 }

@@ -43,7 +43,8 @@ public final class TheKeys {
 
     /** Whether every read during this time finds all keys; fails if none succeeds. */
     public static Question<Boolean> stay(List<String> keys, Duration length) {
-        return Question.about("the keys exist throughout").answeredBy(actor -> stay(actor, keys, length));
+        return Question.about(keys.size() == 1 ? "the key exists throughout" : "the keys exist throughout")
+                .answeredBy(actor -> stay(actor, keys, length));
     }
 
     private static boolean stay(Actor actor, List<String> keys, Duration length) {

@@ -56,10 +56,15 @@ final class ClaimCheck implements ConcurrentEventListener {
                 .forEach(it -> claims.add(it.getId()));
     }
 
+    /** Whether it is a step of the library that checks nothing. */
+    boolean isAction(PickleStepTestStep step) {
+        return actions.stream().anyMatch(step.getCodeLocation()::startsWith);
+    }
+
     Optional<String> warning(PickleStepTestStep step) {
         if (!claims.contains(step.getId().toString())
                 || PLAIN_ACTION.matcher(step.getPattern()).matches()
-                || actions.stream().noneMatch(step.getCodeLocation()::startsWith)) {
+                || !isAction(step)) {
             return Optional.empty();
         }
         var text = step.getStep().getText();

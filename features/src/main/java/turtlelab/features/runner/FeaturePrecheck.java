@@ -137,6 +137,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         usage = new StepUsageCheck(locations.folder(), scripts::add);
         scenarios++;
         var scenario = event.getTestCase();
+        new UncheckedFaultsCheck(locations, warnings::add).check(scenario, claims);
         if (scenario.getTestSteps().stream().noneMatch(PickleStepTestStep.class::isInstance)) {
             var location =
                     locations.of(scenario.getUri(), scenario.getLocation().getLine());

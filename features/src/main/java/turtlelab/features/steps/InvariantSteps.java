@@ -37,9 +37,27 @@ public final class InvariantSteps {
                     + " and is checked again when the scenario ends.")
     @Then("no two of the processes {processes} were ever between {string} and {string}")
     public void neverOverlap(List<String> names, String entered, String left) {
-        Runnable invariant = () -> states(names, entered, left).requireNoOverlap();
-        invariant.run();
-        invariants.put(theWarnings().location(), invariant);
+        states(names, entered, left).requireNoOverlap();
+        var location = theWarnings().location();
+        invariants.put(location, () -> {
+            var states = states(names, entered, left);
+            states.requireNoOverlap();
+            warnIfNeverHandedOver(location, states);
+        });
+    }
+
+    /** Directed faults are left alone, since their point may be that the state stays where it is. */
+    private static void warnIfNeverHandedOver(String location, StateInvariants states) {
+        var holder = states.findOnlyHolder();
+        if (holder.isPresent() && theWarnings().hadRandomFaults()) {
+            var problem = "only %s ever printed \"%s\", so the random faults tested no handover"
+                    .formatted(holder.get(), states.state().entered());
+            theWarnings()
+                    .add(
+                            location,
+                            problem + ": use `random faults including client outages`,"
+                                    + " and see that the other processes run and print that text");
+        }
     }
 
     @StepDoc(order = 2, value = "One of them is in that state now and stays in it, and no other enters it.")

@@ -189,13 +189,19 @@ public final class KvSteps {
         Expect.within(limit, theOperator(), TheKeys.countNamed(key, Duration.ZERO), is(1L));
     }
 
-    @StepDoc(order = 22, value = "The number of keys with this prefix, such as registrations or the queue of a lock.")
+    @StepDoc(order = 22, value = "Every read during this time finds it, and at least one succeeds.")
+    @Then("for {duration} the key {string} exists")
+    public void keepsExisting(Duration length, String key) {
+        Expect.that(theOperator(), TheKeys.stay(List.of(key), length), is(true));
+    }
+
+    @StepDoc(order = 23, value = "The number of keys with this prefix, such as registrations or the queue of a lock.")
     @Then("there is/are {count} key(s) under {string}")
     public void countIs(Long count, String prefix) {
         Expect.that(theOperator(), TheKeys.countUnder(prefix, ClusterRequests.TIMEOUT), is(count));
     }
 
-    @StepDoc(order = 23, value = "Repeats that check until it passes.")
+    @StepDoc(order = 24, value = "Repeats that check until it passes.")
     @Then("within {limit} there is/are {count} key(s) under {string}")
     public void countIsEventually(Duration limit, Long count, String prefix) {
         Expect.within(limit, theOperator(), TheKeys.countUnder(prefix, Duration.ZERO), is(count));

@@ -5,11 +5,14 @@ import static turtlelab.features.steps.StepParameters.theOperator;
 import static turtlelab.features.steps.StepParameters.theTimeline;
 import static turtlelab.features.steps.StepParameters.theWarnings;
 
+import io.cucumber.java.After;
 import io.cucumber.java.Before;
 import io.cucumber.java.Scenario;
 import io.cucumber.java.en.Then;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -23,6 +26,9 @@ import turtlelab.features.timeline.TimelineText;
 /** Steps about what background processes print. */
 @StepDoc("Output of background processes")
 public final class OutputSteps {
+    /** The location of the first step that has found a text absent, by process. */
+    private final Map<String, String> absenceChecks = new LinkedHashMap<>();
+
     private @Nullable Scenario scenario;
 
     @Before
@@ -82,21 +88,21 @@ public final class OutputSteps {
     @StepDoc(order = 7, value = "The text is not in its output so far, also from before a fault script restarted it.")
     @Then("the process {process} has not printed {string}")
     public void hasNotPrinted(String name, String text) {
-        processes().awaitOutput(List.of(name));
+        prepareAbsenceCheck(name);
         ProcessChecks.doesNotPrint(output(name), Duration.ZERO, text);
     }
 
     @StepDoc(order = 8, value = "The same for its output since then.")
     @Then("the process {process} has not printed {string} since the last fault")
     public void hasNotPrintedSinceFault(String name, String text) {
-        processes().awaitOutput(List.of(name));
+        prepareAbsenceCheck(name);
         ProcessChecks.doesNotPrint(processes().outputSinceFault(name), Duration.ZERO, text);
     }
 
     @StepDoc(order = 9, value = "It keeps running, and the text is not in its new output.")
     @Then("for {duration} the process {process} does not print {string}")
     public void doesNotPrint(Duration length, String name, String text) {
-        processes().awaitOutput(List.of(name));
+        prepareAbsenceCheck(name);
         boolean followsFault = processes().followsFault();
         var process = processes().named(name).group();
         ProcessChecks.doesNotPrint(
@@ -120,6 +126,22 @@ public final class OutputSteps {
                 Question.about("the processes in that state")
                         .answeredBy(_ -> inState(names, new ProcessState(entered, left))),
                 hasSize(1));
+    }
+
+    private void prepareAbsenceCheck(String name) {
+        processes().awaitOutput(List.of(name));
+        absenceChecks.putIfAbsent(name, theWarnings().location());
+    }
+
+    /** Output from any time of the scenario shows that the steps can see what a process says. */
+    @After
+    public void reportSilentProcesses() {
+        absenceChecks.forEach((name, location) -> {
+            if (theTimeline().outputSizeAt(name, theTimeline().now()) == 0) {
+                var problem = name + " printed nothing at all, so this step could not fail";
+                theWarnings().add(location, problem + ": make it log to stdout or stderr, unbuffered");
+            }
+        });
     }
 
     private static List<String> inState(List<String> names, ProcessState state) {

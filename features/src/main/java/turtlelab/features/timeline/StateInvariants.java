@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.features.timeline.ProcessState.Period;
 
 /**
@@ -39,6 +40,13 @@ public record StateInvariants(Timeline timeline, List<String> processes, Process
                     new Timeline.Violation(end.get().at(), now, processes, text),
                     TimelineText.cite(List.of(end.get())));
         }
+    }
+
+    /** The only process that was ever in the state; empty if the state has changed hands. */
+    public Optional<String> findOnlyHolder() {
+        var holders =
+                findPeriods().stream().map(it -> it.start().lane()).distinct().toList();
+        return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
     }
 
     private List<Period> findPeriods() {

@@ -32,7 +32,10 @@ import turtlelab.labctl.scenario.TestPlan;
 class AssertionTableIT {
     private static List<Path> tables() {
         var folder = Path.of("src/test/resources/turtlelab/features/runner").toAbsolutePath();
-        return List.of(folder.resolve("assertions.feature"), folder.resolve("invariants.feature"));
+        return List.of(
+                folder.resolve("assertions.feature"),
+                folder.resolve("invariants.feature"),
+                folder.resolve("output.feature"));
     }
 
     /** A scenario has one history, so the step is true in {@code application.feature} instead. */

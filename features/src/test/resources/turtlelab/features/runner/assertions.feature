@@ -16,6 +16,12 @@ Rule: One node is enough
     * Ada puts "k" = "v"
     * Ada reads no "k"
 
+  Scenario: A key that does not last
+    * Ada puts "k" = "v"
+    * for 3 seconds the key "k" exists
+    * Ada has put "k" = "v" under a lease of 2 seconds
+    * for 30 seconds the key "k" exists
+
   Scenario: A read that comes too late
     * Ada puts "k" = "v"
     * within 9 seconds Ada reads "k" = "v"
@@ -303,46 +309,6 @@ Rule: One node is enough
     * within 9 seconds the process app prints "a a"
     * the process app has not printed "b"
     * the process app has not printed "a"
-
-  Scenario: Text from before a script restarted the process
-    * I start "mkdir $SCENARIO_DIR/once 2>&- && echo ERROR; sleep 600" as app
-    * within 9 seconds the process app prints "ERROR"
-    * this fault script is run:
-      """
-      at 0s: restart app
-      at 0s: kill app
-      at 0s: heal
-      """
-    * the process app has not printed "ERROR"
-
-  Scenario: Text from before the last fault of a script
-    * I start "trap 'echo ERROR; exit' TERM; echo up; sleep 600 & wait" as app
-    * within 9 seconds the process app prints "up"
-    * this fault script is run:
-      """
-      at 0s: stop app
-      at 0s: delay app 1ms
-      at 0s: heal
-      """
-    * the process app has not printed "ERROR" since the last fault
-
-  Scenario: Text from before a step restarted the process
-    * I start "mkdir $SCENARIO_DIR/once 2>&- && echo ERROR; sleep 600" as app
-    * within 9 seconds the process app prints "ERROR"
-    * the process app is restarted
-    * the process app has not printed "ERROR"
-    * within 100 ms the process app prints "ERROR"
-
-  Scenario: A value that is not printed
-    * Ada puts "k/1" = "one"
-    * I start "echo one; sleep 600" as app
-    * within 9 seconds the process app prints every value under "k/"
-    * Ada puts "k/2" = "two"
-    * within 100 ms the process app prints every value under "k/"
-
-  Scenario: No value to print
-    * I start "sleep 600" as app
-    * within 100 ms the process app prints every value under "k/"
 
   Scenario: A process that is silent because it is dead
     * I start "echo a a; sleep 600" as app

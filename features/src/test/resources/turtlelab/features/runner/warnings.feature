@@ -35,3 +35,19 @@ Feature: Steps that prove nothing
       perl -MPOSIX -e 'setsid; mkdir "up"; sleep 1 while -d $ENV{SCENARIO_DIR} && $n++ < 600' &
       until test -d up; do sleep 0.1; done
       """
+
+  Scenario: Random faults that test nothing
+    Given a healthy lab of 1 turtle
+    And I start "echo on; sleep 600" as first
+    And I start "sleep 600" as second
+    Then the process first prints "on" within 20 seconds
+    And the process first has not printed "ERROR"
+    # warns: second printed nothing at all
+    And the process second has not printed "ERROR"
+    # warns: tested no handover
+    And no two of the processes first and second were ever between "on" and "off"
+    When the process first is killed
+    And the process second is killed
+    And random faults are injected for 1 second
+    # warns: put it before the faults
+    And I keep checking "true" in the background
