@@ -176,6 +176,11 @@ class ApplicationTestIT {
                         And I start "etcdctl lock --ttl %d jobs; sleep 600" as app
                         And there is 1 key under "jobs/" within 60 seconds
                         When the leases of the process app expire
+                        And this fault script is run:
+                          ```
+                          at 0s: invalidate-token app, if-possible
+                          at 0s: heal
+                          ```
                         Then there is 1 key under "jobs/"
                         """.formatted(TestTimeouts.seconds(6))), 7);
 

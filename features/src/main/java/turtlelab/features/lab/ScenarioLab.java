@@ -241,7 +241,7 @@ public final class ScenarioLab {
         updateTimeline();
         current.faults().setInjecting(true);
         try {
-            var fault = provider.faults().add(spec, true, options);
+            var fault = provider.faults().add(spec.without(FaultSpec.IF_POSSIBLE), true, options);
             current.poller().pollLab();
             current.faults().recordRequest(fault, spec);
             return fault;

@@ -78,11 +78,12 @@ public final class ScriptSteps {
                 .map(BackgroundProcess::client)
                 .toList();
         theWarnings().noteRandomFaults();
-        createTarget()
-                .runRandom(
-                        ApplicationScript.generate(cluster, clients, extras),
-                        ApplicationScript.pickLastingOutage(cluster.seed(), clients)
-                                .filter(_ -> hasOutages));
+        var target = createTarget();
+        target.run(ApplicationScript.generate(cluster, clients, extras));
+        var lasting = ApplicationScript.pickLastingOutage(cluster.seed(), clients);
+        if (hasOutages && lasting.isPresent()) {
+            target.inject(lasting.get(), true);
+        }
     }
 
     @StepDoc(

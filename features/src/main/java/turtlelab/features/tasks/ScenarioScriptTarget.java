@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -14,6 +13,7 @@ import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.process.BackgroundProcess;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.Fault;
@@ -35,7 +35,7 @@ public final class ScenarioScriptTarget implements ScriptTarget {
     /** The faults that the lab's fault file does not hold, by the name of their client or node. */
     private final Map<String, Outage> outages = new LinkedHashMap<>();
 
-    private Optional<RandomOutageInjector> randomOutages = Optional.empty();
+    private final OptionalOutageInjector optionalOutages;
 
     private record Outage(Deadline end, Waits.Blocking healing) {}
 
@@ -43,6 +43,7 @@ public final class ScenarioScriptTarget implements ScriptTarget {
     public ScenarioScriptTarget(ScenarioLab lab, RunProcesses processes, Consumer<String> progress) {
         this.progress = progress;
         this.lab = lab;
+        this.optionalOutages = new OptionalOutageInjector(lab, progress);
         this.processes = processes;
     }
 
@@ -53,19 +54,6 @@ public final class ScenarioScriptTarget implements ScriptTarget {
         new ScriptRunner(time, this, () -> {}).run(script, true, Deadline.in(ScriptRunner.UNLIMITED, time));
     }
 
-    /** Runs generated faults without the outages that cannot happen, and then injects one that is not healed. */
-    public void runRandom(FaultScript script, Optional<FaultSpec> lasting) throws InterruptedException {
-        randomOutages = Optional.of(new RandomOutageInjector(lab, progress));
-        run(script);
-        if (lasting.isPresent()) {
-            inject(lasting.get(), true);
-        }
-    }
-
-    private boolean isRandomOutage(FaultSpec spec) {
-        return randomOutages.isPresent() && spec.kind().isClientOutage();
-    }
-
     private void check(FaultSpec spec) {
         if (isSignal(spec)) {
             var known = new ArrayList<>(
@@ -74,7 +62,10 @@ public final class ScenarioScriptTarget implements ScriptTarget {
                 lab.turtles().forEach(it -> known.add(it.name()));
             }
             spec.groups().getFirst().forEach(it -> InvalidFaultException.oneOf("process", it, known));
-        } else if (!isRandomOutage(spec)) {
+        } else if (spec.isOptional()) {
+            InvalidFaultException.oneOf(
+                    "process", spec.groups().getFirst().getFirst(), new ClientEndpoints(lab.live()).names());
+        } else {
             InjectFaults.skipUnlessPossible(lab, spec);
             new SupportedFaults(lab.live()).require(spec);
         }
@@ -94,14 +85,14 @@ public final class ScenarioScriptTarget implements ScriptTarget {
     @Override
     public void inject(FaultSpec spec, boolean force) throws InterruptedException {
         healExpired();
-        if (isRandomOutage(spec) && !randomOutages.orElseThrow().applies(spec)) {
+        if (spec.isOptional() && !optionalOutages.applies(spec)) {
             return;
         }
         progress.accept(spec.describe()
                 + spec.duration().map(it -> ", for " + GoDuration.text(it)).orElse(""));
         processes.prepareFault(spec);
-        if (isRandomOutage(spec)) {
-            randomOutages.orElseThrow().inject(spec).ifPresent(injected::add);
+        if (spec.isOptional()) {
+            optionalOutages.inject(spec).ifPresent(injected::add);
             return;
         }
         if (!isSignal(spec)) {

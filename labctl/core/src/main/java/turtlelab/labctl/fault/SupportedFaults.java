@@ -69,6 +69,9 @@ public record SupportedFaults(LiveLab lab) {
      */
     public void require(FaultSpec spec) {
         resolver().checkNames(spec);
+        if (spec.isOptional()) {
+            throw LabException.invalid("only a scenario of `labctl test` takes if-possible: leave it out");
+        }
         var unsupportedReason = unsupportedReason(spec);
         if (unsupportedReason.isPresent()) {
             throw LabException.refused(unsupportedReason.get());

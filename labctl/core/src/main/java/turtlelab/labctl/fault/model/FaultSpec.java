@@ -21,9 +21,12 @@ import java.util.stream.Stream;
 public record FaultSpec(
         FaultKind kind, String spelling, List<List<String>> groups, String amount, Map<String, String> options) {
 
+    /** The option with which a scenario's script leaves out an outage that its process cannot meet. */
+    public static final String IF_POSSIBLE = "if-possible";
+
     private static final String CHANGE_KEYS = "change-keys";
     private static final List<String> OPTIONS =
-            List.of("for", "every", "jitter", "one-way", "clients", "force", CHANGE_KEYS);
+            List.of("for", "every", "jitter", "one-way", "clients", "force", CHANGE_KEYS, IF_POSSIBLE);
     private static final Pattern OPTION =
             Pattern.compile("(?i)[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
     private static final Pattern AMOUNT = Pattern.compile("(?<=^|\\s)[-+]?\\d\\S*");
@@ -90,6 +93,7 @@ public record FaultSpec(
         boolean fits = switch (name) {
             case "for" -> !kind.isInstant();
             case CHANGE_KEYS -> kind.isClientOutage();
+            case IF_POSSIBLE -> kind.isClientOutage() && value.isEmpty();
             case "every" -> kind.isPeriodic();
             case "jitter" -> kind == FaultKind.DELAY;
             case "one-way" -> kind.isLinkFault() && kind.needsNodes() && kind != FaultKind.RESET;
@@ -132,6 +136,16 @@ public record FaultSpec(
     /** The prefix under which labctl changes keys during a client outage. */
     public Optional<String> changedPrefix() {
         return Optional.ofNullable(options.get(CHANGE_KEYS));
+    }
+
+    public boolean isOptional() {
+        return options.containsKey(IF_POSSIBLE);
+    }
+
+    public FaultSpec without(String option) {
+        var rest = new TreeMap<>(options);
+        rest.remove(option);
+        return new FaultSpec(kind, spelling, groups, amount, rest);
     }
 
     public boolean affectsClients() {

@@ -1,6 +1,5 @@
 package turtlelab.labctl.fault.outage;
 
-import java.util.TreeMap;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -38,10 +37,7 @@ public abstract class ClientOutage {
 
     /** The fault that the daemon applies. It has no duration, which counts only from the outage's completion. */
     public FaultSpec linkFault() {
-        var spec = context.spec();
-        var options = new TreeMap<>(spec.options());
-        options.remove("for");
-        return new FaultSpec(spec.kind(), spec.spelling(), spec.groups(), spec.amount(), options);
+        return context.spec().without("for");
     }
 
     /** That fault as it is listed. */

@@ -81,8 +81,8 @@ public final class ApplicationScript {
             return Optional.empty();
         }
         var kind = choice == 1 ? FaultKind.ISOLATE_MEMBER : FaultKind.SILENCE;
-        return Optional.of(
-                FaultSpec.parse(kind.label() + " " + processes.get(Math.floorMod(seed / 3, processes.size()))));
+        var process = processes.get(Math.floorMod(seed / 3, processes.size()));
+        return Optional.of(FaultSpec.parse(kind.label() + " " + process + ", if-possible"));
     }
 
     private String write() {
@@ -128,7 +128,7 @@ public final class ApplicationScript {
             Collections.shuffle(processes, random);
             for (var process : processes) {
                 long length = kind.isInstant() ? 0 : 4 * pause;
-                text.append("at %dms: %s %s%s%n"
+                text.append("at %dms: %s %s, if-possible%s%n"
                         .formatted(nowMillis, kind.label(), process, length == 0 ? "" : ", for " + length + "ms"));
                 nowMillis += length + pause;
             }

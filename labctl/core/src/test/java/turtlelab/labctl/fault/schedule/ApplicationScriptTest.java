@@ -84,6 +84,6 @@ class ApplicationScriptTest {
     void threeConsecutiveSeedsLeaveEachLastingOutageOnce() {
         assertThat(Stream.of(7, 8, 9).flatMap(it -> ApplicationScript.pickLastingOutage(it, List.of("app")).stream()))
                 .map(FaultSpec::describe)
-                .containsExactly("isolate-member app", "silence app");
+                .containsExactly("isolate-member app --if-possible", "silence app --if-possible");
     }
 }
