@@ -25,9 +25,18 @@ module TurtleLab
       record.forget_access if STOPPING.include?(action)
       yield
       machine.id && machine.state.id == :running ? record.write_access(lab) : record.forget_access
-      LabRemover.new(lab.root).run { |text| machine.ui.info(text) } if action == :destroy && !lab.machines?
+      end_if_last(machine, lab) if action == :destroy
     ensure
       lab.remember_variables if action != :destroy && lab&.machines?
+    end
+
+    # Vagrant forgets a machine that was deleted without it only when it loads that machine.
+    def end_if_last(machine, lab)
+      vagrant = machine.env
+      vagrant.active_machines.each do |name, provider|
+        vagrant.machine(name, provider) if vagrant.machine_names.include?(name)
+      end
+      LabRemover.new(lab.root).run { |text| machine.ui.info(text) } unless lab.machines?
     end
   end
 end
