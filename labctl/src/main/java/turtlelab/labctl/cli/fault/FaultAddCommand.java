@@ -23,6 +23,7 @@ import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl fault add}. */
 @Command(
@@ -107,7 +108,8 @@ final class FaultAddCommand implements Callable<Integer> {
                 + formatOption("every", every)
                 + formatOption("change-keys", changedPrefix)
                 + (clients ? " --clients" : ""));
-        var provider = LabProvider.of(options.existing());
+        var streams = options.session().streams();
+        var provider = LabProvider.of(options.existing(), ProgressReporter.ofNotes(streams.err()::println));
         Fault fault;
         try {
             fault = hidden
@@ -119,7 +121,6 @@ final class FaultAddCommand implements Callable<Integer> {
             }
             fault = provider.faults().add(spec, true);
         }
-        var streams = options.session().streams();
         streams.out().println(json ? Json.pretty(FaultPrinter.json(fault)) : describe(fault));
         if (fault.kind().effect() == FaultKind.Effect.DAMAGE && !json) {
             boolean hasOthers =
