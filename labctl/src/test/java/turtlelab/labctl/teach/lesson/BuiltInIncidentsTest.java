@@ -1,5 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
+import turtlelab.labctl.teach.lesson.BuiltInLessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -17,7 +18,7 @@ class BuiltInIncidentsTest {
     void eachHasThreeHintsAndFitsTheTerminalWhicheverNodesHaveItsRoles() {
         var catalog = BuiltInLessons.fromClassPath("incidents");
         var random = new Random(61);
-        assertThat(catalog.incidents().sources()).hasSize(8);
+        assertThat(catalog.incidents().sources()).hasSize(9);
         for (var files : catalog.sources()) {
             var incident = files.parseIncident(IncidentRoles.draw(random))
                     .incident()
