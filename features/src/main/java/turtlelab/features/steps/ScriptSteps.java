@@ -17,6 +17,7 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.process.BackgroundProcess;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.features.tasks.ScenarioScriptTarget;
+import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.schedule.ApplicationScript;
@@ -69,8 +70,8 @@ public final class ScriptSteps {
                 RunSettings.current().seed() + SEED_STRIDE * randomSteps++,
                 length,
                 new ClusterProbe(lab.live()).examine().voters(),
-                it -> supported.allowsAtRandom(it)
-                        && (lab.isDisposable() || !it.kind().isIrreversible())
+                it -> lab.allows(it)
+                        && new SupportedFaults(lab.live()).allowsAtRandom(it)
                         // To a client, the loss of a member's data is only a slow kill.
                         && !(hasOutages && it.kind().effect() == FaultKind.Effect.DAMAGE));
         var clients = RunProcesses.as(theOperator()).all().stream()
