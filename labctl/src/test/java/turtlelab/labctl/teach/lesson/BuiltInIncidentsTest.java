@@ -1,6 +1,5 @@
 package turtlelab.labctl.teach.lesson;
 
-import turtlelab.labctl.teach.lesson.BuiltInLessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
