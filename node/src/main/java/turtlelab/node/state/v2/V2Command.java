@@ -1,5 +1,7 @@
 package turtlelab.node.state.v2;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,28 +73,16 @@ public sealed interface V2Command {
 
     /** A precondition; a null {@code value} and an {@code index} of 0 are not checked. */
     record Condition(@Nullable String value, long index) {
-        /** Each failure copies what it quotes, on every member, and small requests can fail by the thousand. */
-        private static final int MAX_QUOTED_CHARS = 1024;
-
-        /** The failed parts in etcd's format, {@code [given != actual]}; empty if all hold. */
-        public String mismatch(String actualValue, long actualIndex) {
-            var byValue = value == null || value.equals(actualValue) ? "" : part(value, actualValue);
-            var byIndex = index == 0 || index == actualIndex
-                    ? ""
-                    : part(Long.toUnsignedString(index), Long.toString(actualIndex));
-            return (byValue + " " + byIndex).strip();
-        }
-
-        private static String part(String given, String actual) {
-            return "[" + shorten(given) + " != " + shorten(actual) + "]";
-        }
-
-        private static String shorten(String value) {
-            if (value.length() <= MAX_QUOTED_CHARS) {
-                return value;
+        /** The failures in etcd's format, {@code [given != actual]}, as texts to be joined; empty if all hold. */
+        public List<String> mismatch(String actualValue, long actualIndex) {
+            var parts = new ArrayList<String>();
+            if (value != null && !value.equals(actualValue)) {
+                parts.addAll(List.of("[", value, " != ", actualValue, "]"));
             }
-            boolean splitsPair = Character.isLowSurrogate(value.charAt(MAX_QUOTED_CHARS));
-            return value.substring(0, splitsPair ? MAX_QUOTED_CHARS - 1 : MAX_QUOTED_CHARS) + "...";
+            if (index != 0 && index != actualIndex) {
+                parts.add((parts.isEmpty() ? "[" : " [") + Long.toUnsignedString(index) + " != " + actualIndex + "]");
+            }
+            return parts;
         }
     }
 }

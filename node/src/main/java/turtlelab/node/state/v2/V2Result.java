@@ -24,8 +24,19 @@ public sealed interface V2Result {
     /** One event per key that was due, in the order of their expirations. */
     record Expired(List<Event> events, long index) implements V2Result {}
 
-    /** An etcd v2 error; nothing changed. */
-    record Error(V2Code code, String cause, long index) implements V2Result {}
+    /** An etcd v2 error; nothing changed. A long cause stays in parts, since many errors may quote one large value. */
+    record Error(V2Code code, List<String> causeParts, long index) implements V2Result {
+        private static final int MAX_JOINED_CHARS = 1024;
+
+        public Error {
+            boolean isShort = causeParts.stream().mapToInt(String::length).sum() <= MAX_JOINED_CHARS;
+            causeParts = isShort ? List.of(String.join("", causeParts)) : List.copyOf(causeParts);
+        }
+
+        public Error(V2Code code, String cause, long index) {
+            this(code, List.of(cause), index);
+        }
+    }
 
     /**
      * A file or a directory in a response.

@@ -20,6 +20,9 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
 
         /** An event that is serialized as it is sent, since a listing may be as large as the tree. */
         record OfEvent(V2Result.Event event, Instant now) implements Body {}
+
+        /** An error that is serialized as it is sent, since it may quote a large value. */
+        record OfError(V2Result.Error error) implements Body {}
     }
 
     /** The response for a result of the v2 store. */
@@ -60,7 +63,7 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
         var headers = new LinkedHashMap<String, String>();
         headers.put(V2Replies.CLUSTER_ID, replica.clusterId().hex());
         headers.put("X-Etcd-Index", Long.toString(error.index()));
-        return new KeysReply(status(error.code()), headers, new Body.Text(V2EventJson.of(error)));
+        return new KeysReply(status(error.code()), headers, new Body.OfError(error));
     }
 
     private static boolean mayBeBrief(V2Result.Event event) {

@@ -20,6 +20,7 @@ import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2WatchResult;
 
@@ -97,6 +98,13 @@ public final class KeysRoutes {
         var output = (HttpOutput) ctx.res().getOutputStream();
         switch (reply.body()) {
             case KeysReply.Body.Text(var json) -> output.write(json.getBytes(UTF_8));
+            case KeysReply.Body.OfError(var error) -> {
+                try (var writer = new V2EventWriter(responses, ClientConnection.of(ctx.req()), output, error)) {
+                    writer.writeBody(time.now());
+                } catch (V2EventWriter.CrowdedException _) { // like a read, it has changed nothing and can be repeated
+                    send(ctx, KeysReply.crowded(replica, V2Action.GET));
+                }
+            }
             case KeysReply.Body.OfEvent(var event, var now) -> {
                 try (var writer = new V2EventWriter(responses, ClientConnection.of(ctx.req()), output, event)) {
                     writer.writeBody(now);

@@ -138,8 +138,21 @@ public final class GoJson {
         return json.toString();
     }
 
+    /** A field whose text is that of these parts, which are not joined in memory. */
+    void joinedField(String name, Collection<String> parts) {
+        name(name);
+        text.append('"');
+        parts.forEach(this::appendText);
+        text.append('"');
+    }
+
     private void quote(String value) {
         text.append('"');
+        appendText(value);
+        text.append('"');
+    }
+
+    private void appendText(String value) {
         for (int from = 0; from < value.length(); ) {
             int end = Math.min(value.length(), from + (overflow == null ? PART_CHARS : roomInPart()));
             from = appendPlain(value, from, end);
@@ -151,7 +164,6 @@ public final class GoJson {
                 text.setLength(0);
             }
         }
-        text.append('"');
     }
 
     private int roomInPart() {

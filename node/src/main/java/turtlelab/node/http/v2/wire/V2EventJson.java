@@ -34,10 +34,14 @@ public final class V2EventJson {
     }
 
     public static String of(Error error) {
-        var json = new GoJson().begin().field("errorCode", error.code().number());
+        return write(error, null);
+    }
+
+    static String write(Error error, @Nullable Consumer<String> overflow) {
+        var json = new GoJson(overflow).begin().field("errorCode", error.code().number());
         json.field("message", error.code().message());
-        if (!error.cause().isEmpty()) {
-            json.field("cause", error.cause());
+        if (!error.causeParts().getFirst().isEmpty()) {
+            json.joinedField("cause", error.causeParts());
         }
         return json.field("index", error.index()).end() + "\n";
     }

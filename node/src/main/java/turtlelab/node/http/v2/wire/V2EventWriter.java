@@ -14,7 +14,10 @@ import turtlelab.node.base.concurrent.TimeSlice;
 import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.state.v2.V2Result;
 
-/** A writer of one v2 event or listing, in parts and at its client's pace. A large one needs memory from the budget. */
+/**
+ * A writer of one v2 event, listing or error, in parts and at its client's pace. A large one needs memory from the
+ * budget.
+ */
 public final class V2EventWriter implements AutoCloseable {
     /** A watcher that stops reading fills its socket with events of any size, so only tiny ones are not counted. */
     private static final int FREE_EVENT_CHARS = 1024;
@@ -25,7 +28,7 @@ public final class V2EventWriter implements AutoCloseable {
     private final V2ResponseBudget budget;
     private final ClientConnection connection;
     private final HttpOutput output;
-    private final V2Result.Event event;
+    private final V2Result result;
     private final TimeSlice slice = new TimeSlice();
     private boolean hasMemory;
 
@@ -34,12 +37,11 @@ public final class V2EventWriter implements AutoCloseable {
         private static final long serialVersionUID = 1;
     }
 
-    public V2EventWriter(
-            V2ResponseBudget budget, ClientConnection connection, HttpOutput output, V2Result.Event event) {
+    public V2EventWriter(V2ResponseBudget budget, ClientConnection connection, HttpOutput output, V2Result result) {
         this.budget = budget;
         this.connection = connection;
         this.output = output;
-        this.event = event;
+        this.result = result;
     }
 
     /** Writes the whole body of a response. */
@@ -63,7 +65,9 @@ public final class V2EventWriter implements AutoCloseable {
 
     private String writeParts(Instant now) throws IOException {
         try {
-            return V2EventJson.write(event, now, this::writePart);
+            return result instanceof V2Result.Error error
+                    ? V2EventJson.write(error, this::writePart)
+                    : V2EventJson.write((V2Result.Event) result, now, this::writePart);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -95,6 +99,10 @@ public final class V2EventWriter implements AutoCloseable {
     }
 
     private List<String> texts() {
+        if (result instanceof V2Result.Error error) {
+            return error.causeParts();
+        }
+        var event = (V2Result.Event) result;
         var previous = event.previous();
         return List.of(event.node().key(), valueOf(event.node()), previous == null ? "" : valueOf(previous));
     }

@@ -2,6 +2,7 @@ package turtlelab.node.state.v2.tree;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
@@ -221,7 +222,7 @@ public final class V2Tree {
                 var mismatch = mismatch(condition, file);
                 yield mismatch.isEmpty()
                         ? rewrite(V2Action.COMPARE_AND_SWAP, path, file, content)
-                        : error(V2Code.COMPARE_FAILED, mismatch);
+                        : new V2Result.Error(V2Code.COMPARE_FAILED, mismatch, index);
             }
         };
     }
@@ -258,7 +259,7 @@ public final class V2Tree {
                 var mismatch = mismatch(condition, file);
                 yield mismatch.isEmpty()
                         ? remove(V2Action.COMPARE_AND_DELETE, path, file)
-                        : error(V2Code.COMPARE_FAILED, mismatch);
+                        : new V2Result.Error(V2Code.COMPARE_FAILED, mismatch, index);
             }
         };
     }
@@ -332,7 +333,7 @@ public final class V2Tree {
         return new Error(code, cause, index);
     }
 
-    private static String mismatch(Condition condition, File file) {
+    private static List<String> mismatch(Condition condition, File file) {
         return condition.mismatch(file.value(), file.stamps().modifiedIndex());
     }
 

@@ -46,7 +46,8 @@ class V2HistoryTest {
         assertThat(next("/none", false, 104)).isInstanceOfSatisfying(V2WatchResult.Cleared.class, cleared -> {
             assertThat(cleared.error().code()).isEqualTo(V2Code.EVENT_CLEARED);
             assertThat(cleared.error().index()).isEqualTo(1104);
-            assertThat(cleared.error().cause()).isEqualTo("the requested history has been cleared [105/104]");
+            assertThat(cleared.error().causeParts())
+                    .containsExactly("the requested history has been cleared [105/104]");
         });
     }
 

@@ -143,7 +143,6 @@ class V2TreeTest {
         set("/a", "1");
         var content = Content.file("2");
         refuseSwap(new Condition("9", 0), "[9 != 1]");
-        refuseSwap(new Condition("9".repeat(2000), 0), "[" + "9".repeat(1024) + "... != 1]");
         refuseSwap(new Condition(null, 7), "[7 != 1]");
         refuseSwap(new Condition("9", 7), "[9 != 1] [7 != 1]");
         refuseSwap(new Condition("1", 7), "[7 != 1]");
