@@ -4,6 +4,8 @@ import static turtlelab.common.client.GatewayJson.encode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,5 +161,38 @@ public record RemoteKeySpace(GatewayCluster cluster) {
 
     private static long revision(JsonNode response) {
         return response.path("header").path("revision").asLong();
+    }
+
+    /** A lease with its remaining and its granted seconds. */
+    public record LeaseState(long id, long left, long granted, List<String> keys) {}
+
+    /** At most this many leases that have not expired, in the order of their IDs. */
+    public List<LeaseState> listLeases(int limit) throws IOException, GatewayException {
+        var ids = leases().stream().sorted().limit(limit).toList();
+        var leases = new ArrayList<LeaseState>();
+        for (long id : ids) {
+            var lease = cluster.call("/v3/lease/timetolive", Map.of("ID", "" + id, "keys", true));
+            var keys = lease.path("keys")
+                    .valueStream()
+                    .map(it -> GatewayJson.decode(it.asText()))
+                    .sorted()
+                    .toList();
+            if (lease.path("TTL").asLong() >= 0) {
+                leases.add(new LeaseState(
+                        id, lease.path("TTL").asLong(), lease.path("grantedTTL").asLong(), keys));
+            }
+        }
+        return leases;
+    }
+
+    /** The leases of a lock's holder and then of its first waiters, by a serializable read. */
+    public List<Long> readLockQueue(String name, int limit) throws IOException, GatewayException {
+        var request = new HashMap<String, Object>(GatewayJson.prefixRange(name + "/"));
+        request.putAll(Map.of("serializable", true, "sort_target", "CREATE", "sort_order", "ASCEND", "limit", limit));
+        return cluster.call("/v3/kv/range", request)
+                .path("kvs")
+                .valueStream()
+                .map(it -> Item.of(it).lease())
+                .toList();
     }
 }

@@ -38,6 +38,9 @@ public record RaftStatusReport(
     /** The same request, which first lets the election timer expire. */
     public static final String EXPIRE_TIMER = "timeout";
 
+    /** The request for a report after the election timer has been advanced to the minimum election timeout. */
+    public static final String ADVANCE_TIMER = "advance";
+
     /** The maximum number of entries in a report. */
     public static final int MAX_ENTRIES = 64;
 
@@ -68,7 +71,7 @@ public record RaftStatusReport(
     public record Rejection(long number, String from, String kind, long term, long prevLogIndex, String reason) {}
 
     /** A client's request in a few words, and the response, which is empty while the client waits. */
-    public record ClientCall(long number, String request, String response, boolean failed) {}
+    public record ClientCall(long number, String request, String response, boolean failed, long began, long ended) {}
 
     /** A node's role, term, leader and vote. */
     public record RoleState(String self, RaftRole office, long term, String leader, String vote) {}

@@ -10,14 +10,16 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 
 /**
- * A connection on a {@link LabSocket} with alternating one-line requests and responses. Not
- * thread-safe.
+ * A connection on a {@link LabSocket} with alternating one-line requests and responses. Only {@link #close} is thread-
+ * safe.
  */
 public final class ControlConnection implements Closeable {
 
@@ -94,8 +96,13 @@ public final class ControlConnection implements Closeable {
     }
 
     private void await(int readiness, Duration timeout) throws IOException {
-        key.interestOps(readiness);
-        int ready = selector.select(_ -> {}, timeout.toMillis());
+        int ready;
+        try {
+            key.interestOps(readiness);
+            ready = selector.select(_ -> {}, timeout.toMillis());
+        } catch (CancelledKeyException | ClosedSelectorException e) {
+            throw new IOException("the connection was closed", e);
+        }
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted");
         }

@@ -1,8 +1,11 @@
 package turtlelab.common.labcontrol;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -10,7 +13,7 @@ import java.util.function.Supplier;
  * The server of a {@link LabSocket}. The first request of each connection is handled in accept
  * order; later ones are handled on a thread per connection.
  */
-public final class ControlSocketServer {
+public final class ControlSocketServer implements Closeable {
 
     /** The response to an invalid request. */
     public static final String NOT_UNDERSTOOD = "not understood";
@@ -21,6 +24,8 @@ public final class ControlSocketServer {
     private static final int MAX_FAILURES = 100;
 
     private final String name;
+    private final ServerSocketChannel server;
+    private final Set<ControlConnection> connections = ConcurrentHashMap.newKeySet();
     private final Supplier<Handler> handlers;
     private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
 
@@ -32,19 +37,30 @@ public final class ControlSocketServer {
         default void close() {}
     }
 
-    private ControlSocketServer(String name, Supplier<Handler> handlers) {
+    private ControlSocketServer(String name, ServerSocketChannel server, Supplier<Handler> handlers) {
+        this.server = server;
         this.name = name;
         this.handlers = handlers;
     }
 
     /** Serves on threads of this name until the socket is closed, or the process ends. */
-    public static void open(String name, ServerSocketChannel server, Supplier<Handler> handlers) {
-        var instance = new ControlSocketServer(name, handlers);
-        Thread.ofPlatform().daemon().name(name).start(() -> instance.acceptAll(server));
+    public static ControlSocketServer open(String name, ServerSocketChannel server, Supplier<Handler> handlers) {
+        var instance = new ControlSocketServer(name, server, handlers);
+        Thread.ofPlatform().daemon().name(name).start(instance::acceptAll);
+        return instance;
     }
 
-    private void acceptAll(ServerSocketChannel server) {
-        for (int failures = 0; failures < MAX_FAILURES; ) {
+    /** Closes the socket and its connections. A connection's first request still gets its response. */
+    @Override
+    public void close() throws IOException {
+        server.close();
+        for (var connection : connections) {
+            connection.close();
+        }
+    }
+
+    private void acceptAll() {
+        for (int failures = 0; failures < MAX_FAILURES && server.isOpen(); ) {
             try {
                 var client = server.accept();
                 failures = 0;
@@ -71,14 +87,16 @@ public final class ControlSocketServer {
     }
 
     private void serve(ControlConnection client, Handler handler) {
+        connections.add(client);
         try (client;
                 handler) {
-            while (true) {
+            while (server.isOpen()) {
                 client.send(handler.handle(client.receive(IDLE_TIMEOUT)));
             }
         } catch (IOException _) { // the client has disconnected
             return;
         } finally {
+            connections.remove(client);
             permits.release();
         }
     }

@@ -62,9 +62,14 @@ public record LabSocket(Path data) {
 
     /** Returns when the node has carried out this request. */
     public void send(String request) throws IOException {
+        send(request, TIMEOUT);
+    }
+
+    /** Returns when the node has carried out a request that may take this long. */
+    public void send(String request, Duration timeout) throws IOException {
         try (var node = connect()) {
             node.send(request);
-            var response = node.receive(TIMEOUT);
+            var response = node.receive(timeout);
             if (!response.equals(DONE)) {
                 throw new IOException(response);
             }

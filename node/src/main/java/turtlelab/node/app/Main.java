@@ -2,7 +2,6 @@ package turtlelab.node.app;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.discovery.dns.NameServerOverride;
 import turtlelab.common.tls.JsseSettings;
@@ -13,13 +12,12 @@ import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.app.flags.NodeUsage;
 import turtlelab.node.app.host.HostDaemon;
 import turtlelab.node.app.join.ElasticEnvironment;
-import turtlelab.node.app.log.JsonLogProvider;
+import turtlelab.node.app.log.LogSetup;
 import turtlelab.node.app.snapshot.NodeSnapshotCommand;
 import turtlelab.node.labcontrol.LabControlServer;
 
 /** The entry point of {@code turtled}: parses the configuration, then runs the node or fails. */
 public final class Main {
-    private static final String LOG_LEVEL = "org.slf4j.simpleLogger.log.turtlelab";
 
     private Main() {}
 
@@ -64,7 +62,7 @@ public final class Main {
             }
             return config.host().isPresent()
                     ? HostDaemon.run(config, config.host().get(), NodeVersion.own(), settings.warnings())
-                    : NodeDaemon.run(config, settings.warnings());
+                    : NodeDaemon.run(new NodeLaunch(settings, config, System.getenv()));
         } catch (ConfigException e) {
             System.err.println(e.getMessage());
             if (e.showUsage()) {
@@ -82,16 +80,9 @@ public final class Main {
     }
 
     private static void configureLog(FlagSettings settings) {
-        System.getProperties().putIfAbsent(LOG_LEVEL, logLevel(settings.text("log-level")));
         var format = settings.text("log-format");
-        if (format.equals("json")
-                || (format.isEmpty() && settings.text("logger").equals("zap"))) {
-            JsonLogProvider.select(System.getProperty(LOG_LEVEL));
-        }
-    }
-
-    private static String logLevel(String level) {
-        var lower = level.toLowerCase(Locale.ROOT);
-        return lower.equals("panic") || lower.equals("fatal") ? "error" : lower;
+        boolean isJson = format.equals("json")
+                || (format.isEmpty() && settings.text("logger").equals("zap"));
+        LogSetup.configure(settings.text("log-level"), isJson, LabControlServer.isResettable(System.getenv()));
     }
 }

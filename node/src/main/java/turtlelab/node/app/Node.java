@@ -1,6 +1,7 @@
 package turtlelab.node.app;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.app.join.LearnerPromoter;
@@ -8,14 +9,12 @@ import turtlelab.node.app.maintenance.MaintenanceTasks;
 import turtlelab.node.app.snapshot.EtcdDataDirImporter;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.consensus.runtime.RaftConsensus;
 import turtlelab.node.consensus.wal.WalMetrics;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DiscoveryMethod;
 import turtlelab.node.grpc.ClientCallLog;
 import turtlelab.node.http.ClientPort;
-import turtlelab.node.labcontrol.DiskLayer;
 import turtlelab.node.labcontrol.LabControlServer;
 import turtlelab.node.labcontrol.RaftInspector;
 import turtlelab.node.labcontrol.UnsyncedDisk;
@@ -54,15 +53,18 @@ public final class Node implements AutoCloseable {
      *     which
      */
     public static Node start(NodeConfig config, TimeSource time) throws Exception {
-        return open(config, time, DiskLayer.PLAIN, RaftRules.STRICT);
+        return open(
+                config,
+                time,
+                new LabControlServer(Map.of(), config.directories().data()));
     }
 
     static Node start(NodeConfig config, LabControlServer lab) throws Exception {
-        return open(config, lab.time(), lab.disk(), lab.rules());
+        return open(config, lab.time(), lab);
     }
 
-    private static Node open(NodeConfig config, TimeSource time, DiskLayer layer, RaftRules rules) throws Exception {
-        var disk = config.directories().synced() ? layer : new UnsyncedDisk(layer);
+    private static Node open(NodeConfig config, TimeSource time, LabControlServer lab) throws Exception {
+        var disk = config.directories().synced() ? lab.disk() : new UnsyncedDisk(lab.disk());
         try (var opening = new Closer()) {
             var shutdown = new ShutdownCause(config.directories().data(), time);
             var factory = NodeFactory.of(config, time, shutdown);
@@ -88,10 +90,10 @@ public final class Node implements AutoCloseable {
             var routes = new PeerRoutes(
                     replica, members, lessor, time, config.behaviour().info());
             opening.add(factory.peerPort(network, routes));
-            var engine = factory.engine(replica, log, network, binding.traffic(), rules);
-            opening.add(() -> engine.transferAndClose(TRANSFER_TIMEOUT));
+            var engine = factory.engine(replica, log, network, binding.traffic(), lab.rules());
+            opening.add(() -> engine.transferAndClose(lab.reset().isRequested() ? Duration.ZERO : TRANSFER_TIMEOUT));
             replica.connect(engine);
-            binding.connect(engine);
+            binding.connect(lab.sinkFor(engine));
             var watchHub = opening.add(factory.watches(replica));
             var v2 = factory.v2(replica, members, binding.traffic());
             factory.metrics(replica, metrics, binding.traffic());

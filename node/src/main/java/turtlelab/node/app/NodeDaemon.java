@@ -3,9 +3,11 @@ package turtlelab.node.app;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.node.app.systemd.SystemdNotifier;
 import turtlelab.node.base.DiskErrors;
 import turtlelab.node.labcontrol.LabControlServer;
@@ -19,14 +21,26 @@ final class NodeDaemon {
 
     private NodeDaemon() {}
 
-    /** Runs a node until it stops; returns the exit code. */
-    static int run(NodeConfig config, List<String> warnings) {
-        warnings.forEach(LOG::warn);
+    /** Runs a node until it stops, and a new one after each reset by its lab; returns the exit code. */
+    static int run(NodeLaunch first) {
+        var next = Optional.of(first);
+        while (next.isPresent()) {
+            var reset = runNode(next.get());
+            next = reset.flatMap(it -> new StandbyListener(first).awaitLaunch(it));
+        }
+        return EXIT_FAILURE;
+    }
+
+    /** Returns the request for which the node was closed; empty if the process must exit. */
+    private static Optional<ResetRequest> runNode(NodeLaunch launch) {
+        var config = launch.config();
+        launch.settings().warnings().forEach(LOG::warn);
         logStartup(config);
         var data = config.directories().data();
+        LabControlServer lab;
         Node node;
         try {
-            var lab = new LabControlServer(System.getenv(), data);
+            lab = new LabControlServer(launch.environment(), data);
             node = Node.start(config, lab);
             lab.listen(node.inspector()::handle, node.inspector().engine().activity());
         } catch (Exception e) {
@@ -35,16 +49,32 @@ final class NodeDaemon {
             } else {
                 logFailure("this node cannot start", e, data);
             }
-            return EXIT_FAILURE;
+            return Optional.empty();
         }
         var notifier = SystemdNotifier.from(System.getenv());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(node, notifier, data), "shutdown-hook"));
+        var hook = new Thread(() -> shutDown(node, notifier, data), "shutdown-hook");
+        Runtime.getRuntime().addShutdownHook(hook);
         notifier.ready("serving clients on " + config.urls().listenClient());
+        CompletableFuture.anyOf(node.shutdownReason(), lab.reset().requested()).join();
+        if (lab.reset().isRequested()) {
+            Runtime.getRuntime().removeShutdownHook(hook);
+            return closeForReset(node, lab, data);
+        }
         switch (node.shutdownReason().join()) {
             case FAILED -> Runtime.getRuntime().halt(EXIT_FAILURE);
             case REMOVED -> LOG.info("exiting");
         }
-        return EXIT_FAILURE;
+        return Optional.empty();
+    }
+
+    private static Optional<ResetRequest> closeForReset(Node node, LabControlServer lab, Path data) {
+        try (node) {
+            lab.stop();
+        } catch (Exception e) {
+            logFailure("the reset failed", e, data);
+            return Optional.empty();
+        }
+        return Optional.of(lab.reset());
     }
 
     /** Logs the stack trace only when a bug may be the cause. */

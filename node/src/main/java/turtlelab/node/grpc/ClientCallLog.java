@@ -28,7 +28,7 @@ public final class ClientCallLog implements CallObserver {
     private final NavigableMap<Long, ClientCall> calls = new TreeMap<>();
 
     /** Numbers begin at the time of day, so that a restarted node does not repeat them. */
-    private long lastNumber = TimeSource.SYSTEM.now().toEpochMilli();
+    private long lastNumber = readHostClock();
 
     public ClientCallLog(TimeSource time, Runnable onChange) {
         this.time = time;
@@ -55,7 +55,7 @@ public final class ClientCallLog implements CallObserver {
     }
 
     private synchronized ClientCall add(String request) {
-        var call = new ClientCall(++lastNumber, request, "", false);
+        var call = new ClientCall(++lastNumber, request, "", false, readHostClock(), 0);
         calls.put(call.number(), call);
         if (calls.size() > MAX_CALLS) {
             // A write may wait for its quorum while many local reads come and go.
@@ -78,7 +78,13 @@ public final class ClientCallLog implements CallObserver {
         calls.replace(
                 call.number(),
                 call,
-                new ClientCall(call.number(), call.request(), response, result instanceof RpcResult.Failed));
+                new ClientCall(
+                        call.number(),
+                        call.request(),
+                        response,
+                        result instanceof RpcResult.Failed,
+                        call.began(),
+                        readHostClock()));
     }
 
     private static String describeRequest(Message request) {
@@ -106,5 +112,10 @@ public final class ClientCallLog implements CallObserver {
         return bytes.size() > MAX_TEXT_BYTES
                 ? bytes.substring(0, MAX_TEXT_BYTES).toStringUtf8() + "…"
                 : bytes.toStringUtf8();
+    }
+
+    /** The relay dates its messages by this clock too, and no clock fault affects it. */
+    private static long readHostClock() {
+        return TimeSource.SYSTEM.now().toEpochMilli();
     }
 }

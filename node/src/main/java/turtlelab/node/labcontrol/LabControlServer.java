@@ -3,6 +3,7 @@ package turtlelab.node.labcontrol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -21,12 +22,16 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.common.labclock.LabClock;
 import turtlelab.common.labcontrol.ChallengeData;
 import turtlelab.common.labcontrol.ControlSocketServer;
+import turtlelab.common.labcontrol.CrashDetection;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.raft.RaftRules;
+import turtlelab.node.consensus.runtime.MessageSink;
+import turtlelab.node.consensus.runtime.RaftConsensus;
 
 /**
  * The control server through which a lab injects disk and clock faults. Outside a lab it provides
@@ -47,6 +52,10 @@ public final class LabControlServer {
     private final FaultyDisk disk = new FaultyDisk(Clock.SYSTEM);
     private final Optional<LabTime> labTime;
     private final Optional<ChallengeRules> challenge;
+    private final boolean isResettable;
+    private final CrashDetection crashDetection;
+    private final ResetRequest reset = new ResetRequest();
+    private Closeable listener = () -> {};
 
     /** A handler of the requests that set no fault, such as a {@link RaftInspector}. */
     public interface Inspector {
@@ -58,6 +67,8 @@ public final class LabControlServer {
         isEnabled = "on".equals(environment.get(LabSocket.VARIABLE));
         challenge =
                 isEnabled && new ChallengeData(data).isMarked() ? Optional.of(new ChallengeRules()) : Optional.empty();
+        isResettable = isResettable(environment);
+        crashDetection = CrashDetection.parse(isEnabled ? environment.getOrDefault(CrashDetection.VARIABLE, "") : "");
         var clockFile = environment.get(LabClock.VARIABLE);
         labTime = isEnabled && clockFile != null
                 ? Optional.of(new LabTime(time, clockIn(Path.of(clockFile))))
@@ -82,6 +93,26 @@ public final class LabControlServer {
         return isEnabled ? time : TimeSource.SYSTEM;
     }
 
+    /** Whether a node with this environment belongs to a lab that may reset it. */
+    public static boolean isResettable(Map<String, String> environment) {
+        return "on".equals(environment.get(LabSocket.VARIABLE)) && "on".equals(environment.get(ResetRequest.VARIABLE));
+    }
+
+    public ResetRequest reset() {
+        return reset;
+    }
+
+    /** The receiver of the transport's events. */
+    public MessageSink sinkFor(RaftConsensus engine) {
+        return crashDetection == CrashDetection.TIMEOUT ? new BrokenConnectionFilter(engine) : engine;
+    }
+
+    /** Stops listening, and ends the disk faults, which could keep the node from closing. */
+    public void stop() throws IOException {
+        listener.close();
+        disk.set(NodeFaults.NONE);
+    }
+
     public DiskLayer disk() {
         return isEnabled ? disk : DiskLayer.PLAIN;
     }
@@ -91,7 +122,7 @@ public final class LabControlServer {
     }
 
     /**
-     * Listens in the locked data directory until the process exits.
+     * Listens in the locked data directory until it is stopped.
      *
      * @param activity ends the wait of a {@link LongPoll}
      */
@@ -104,10 +135,14 @@ public final class LabControlServer {
             disk.changeMetadata(() -> {}); // a power loss never undoes the bootstrap
             var server = socket.listen();
             socket.file().toFile().deleteOnExit();
-            ControlSocketServer.open("lab-control", server, () -> {
+            var control = ControlSocketServer.open("lab-control", server, () -> {
                 var changes = activity.listen();
                 return line -> handle(LongPoll.awaitRequest(line, changes), inspector);
             });
+            listener = () -> {
+                control.close();
+                activity.signal();
+            };
         } catch (IOException e) {
             LOG.warn(
                     "cannot open the lab control socket for disk and clock faults: {}: {}",
@@ -120,6 +155,9 @@ public final class LabControlServer {
         if (request.equals(LabSocket.POWER_LOSS)) {
             losePower();
             return LabSocket.DONE;
+        }
+        if (request.equals(ResetRequest.LINE)) {
+            return isResettable ? reset.submit() : "refused: only the lab of a lesson or an incident can be reset";
         }
         if (request.startsWith(ChallengeData.RULE_OFF)) {
             return turnOff(request.substring(ChallengeData.RULE_OFF.length()));

@@ -43,6 +43,10 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
             engine.expireElectionTimer();
             return handle(RaftStatusReport.REQUEST, followsLab);
         }
+        if (request.equals(RaftStatusReport.ADVANCE_TIMER)) {
+            engine.advanceElectionTimer();
+            return handle(RaftStatusReport.REQUEST, followsLab);
+        }
         if (request.equals(RaftStatusReport.REQUEST)) {
             return ControlConnection.encode(report(inspect(0), LogPosition.ORIGIN, followsLab));
         }

@@ -38,6 +38,7 @@ public record LabAction(Type verb, List<String> words) {
         HEAL_ALL,
         ADD,
         REMOVE(ArgType.NAME),
+        REPLACE(ArgType.NAME),
         LEAD(ArgType.NAME),
         /** Takes a node, a key and a value. */
         PUT(ArgType.NAME, ArgType.TEXT, ArgType.TEXT),
@@ -69,6 +70,8 @@ public record LabAction(Type verb, List<String> words) {
         LESSON_SOLVE,
         LESSON_RESET,
         LESSON_UNDO,
+        /** Takes back the move with this number, and all later ones. */
+        LESSON_UNDO_FROM(ArgType.NUMBER),
         /** Begins the step with this number. */
         LESSON_RETRY(ArgType.NUMBER),
         LESSON_NEXT,

@@ -85,9 +85,13 @@ public sealed interface LabEvent {
     record Rejection(String from, String to, String kind, long term, long prevLogIndex, String reason)
             implements LabEvent {}
 
-    /** A client's request to a node in slow motion; published again under the same number with its response. */
+    /**
+     * A client's request to a node in slow motion; published again under the same number with its response. The node
+     * reports when the call began and ended, or 0.
+     */
     @JsonTypeName("call")
-    record Call(String name, long number, String request, Optional<String> response, boolean failed)
+    record Call(
+            String name, long number, String request, Optional<String> response, boolean failed, long began, long ended)
             implements LabEvent {}
 
     /** A leader's view of the other members' logs; repeated each second while it leads. */
@@ -208,6 +212,7 @@ public sealed interface LabEvent {
      * @param wasChecked whether the participant has asked what is missing
      * @param result what a challenge has shown
      * @param undo the move that {@code lesson undo} would take back
+     * @param setup the progress of a setup that is under way; empty also if the setup has failed
      */
     record StepGuide(
             List<String> tools,
@@ -216,7 +221,37 @@ public sealed interface LabEvent {
             boolean deadEnd,
             Optional<String> result,
             boolean settingUp,
-            Optional<String> undo) {}
+            Optional<String> undo,
+            Optional<String> setup,
+            Optional<MoveGuide> moves) {}
+
+    /**
+     * The moves of a paused lesson.
+     *
+     * @param departure in a dead end, the move before which the step could still be finished
+     * @param next the first of these patterns that fits a held message names the step's next move
+     */
+    record MoveGuide(List<UndoableMove> made, Optional<UndoableMove> departure, List<MessagePattern> next) {}
+
+    /** A move with its number for {@code lesson undo --from}, and that of its message or 0. */
+    record UndoableMove(int number, long message, String text) {}
+
+    /** The messages to deliver or drop. An empty list matches everything. */
+    record MessagePattern(List<String> from, List<String> to, List<String> kinds, boolean drop) {}
+
+    /** The first leases of the cluster, and the locks and elections whose keys they hold. */
+    @JsonTypeName("leases")
+    record Leases(List<Lease> leases, List<Lock> locks) implements LabEvent {}
+
+    /** A lease with its ID in hex, its remaining and granted seconds, and its first keys. */
+    record Lease(String id, long left, long granted, List<String> keys) {}
+
+    /** A lock or election with the lease IDs of its holder and then its waiters. */
+    record Lock(String name, List<String> queue) {}
+
+    /** The latest acknowledged write of an incident's shop, with its latency. */
+    @JsonTypeName("order")
+    record Order(long acknowledged, long millis) implements LabEvent {}
 
     /** The built-in lessons and incidents, and the names of the completed lessons. */
     @JsonTypeName("course")

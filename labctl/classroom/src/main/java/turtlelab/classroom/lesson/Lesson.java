@@ -9,6 +9,7 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.StateCapture;
 import turtlelab.classroom.lesson.check.ValueCapture;
+import turtlelab.common.labcontrol.CrashDetection;
 
 /**
  * A lesson, as loaded from its directory.
@@ -31,6 +32,7 @@ public record Lesson(
         Map<String, ValueCapture> captures,
         List<LessonStep> steps,
         String why,
+        CrashDetection crashDetection,
         boolean isIncident) {
 
     /** The step of this number, from 1. */

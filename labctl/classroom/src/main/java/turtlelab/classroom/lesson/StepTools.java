@@ -47,7 +47,7 @@ public final class StepTools {
                 tools.add("advance"); // it makes a leader send a dropped message again
             }
         } else if (LessonMarkdown.commands(step.text()).isEmpty()) {
-            tools.addAll(List.of("process", "fault", "members", "client", "graphs"));
+            tools.addAll(List.of("process", "fault", "members", "client"));
         }
         return List.copyOf(tools);
     }

@@ -53,6 +53,9 @@ public final class LabViewState {
         next.put(slot.get(), merged(event));
         if (event instanceof LabEvent.Lab lab) {
             next.keySet().removeIf(it -> !it.name().isEmpty() && !lab.nodes().contains(it.name()));
+            if (lab.nodes().isEmpty()) {
+                next.remove(new Slot(LabEvent.Leases.class, ""));
+            }
         }
         if (event instanceof LabEvent.Node node && node.condition() == LabEvent.Health.STOPPED) {
             next.remove(new Slot(LabEvent.Role.class, node.name())); // the role ends with the process
@@ -246,13 +249,17 @@ public final class LabViewState {
             case LabEvent.Role it -> Optional.of(it.name());
             case LabEvent.Log it -> Optional.of(it.name());
             case LabEvent.Cluster it -> Optional.of(it.name());
-            case LabEvent.Course _, LabEvent.Pager _ -> Optional.of("");
+            case LabEvent.Course _, LabEvent.Pager _, LabEvent.Leases _ -> Optional.of("");
             case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
             case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
             case LabEvent.Patience _, LabEvent.Progress _, LabEvent.Metrics _, LabEvent.Message _, LabEvent.Flow _ ->
                 Optional.empty();
-            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Rejection _, LabEvent.Call _, LabEvent.Moment _ ->
-                Optional.empty();
+            case LabEvent.Key _,
+                    LabEvent.Unlisted _,
+                    LabEvent.Rejection _,
+                    LabEvent.Call _,
+                    LabEvent.Order _,
+                    LabEvent.Moment _ -> Optional.empty();
         };
         return name.map(it -> new Slot(event.getClass(), it));
     }

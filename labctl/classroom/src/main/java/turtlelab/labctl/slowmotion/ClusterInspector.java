@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.RaftStatusReport;
+import turtlelab.common.labcontrol.CrashDetection;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.ExerciseOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 
@@ -60,6 +62,24 @@ final class ClusterInspector implements Closeable {
     /** Lets the election timer of a node expire; false if it does not respond. */
     boolean expireTimer(String node) {
         return ask(node, RaftStatusReport.EXPIRE_TIMER).isPresent();
+    }
+
+    /**
+     * Lets the minimum election timeout pass at the followers of a leader that is gone. In running time, it has passed
+     * for all of them when the first one times out, so they no longer ignore requests for their vote.
+     */
+    void advanceLeaderlessTimers() {
+        if (new ExerciseOptions(lab.folder()).crashDetection() != CrashDetection.TIMEOUT) {
+            return;
+        }
+        var reports = poll();
+        reports.forEach((node, report) -> {
+            var leader = reports.get(report.nameOf(report.standing().leader()));
+            boolean isGone = leader == null || leader.standing().office() != RaftStatusReport.RaftRole.LEADER;
+            if (isGone && !report.standing().leader().isEmpty()) {
+                var _ = ask(node, RaftStatusReport.ADVANCE_TIMER);
+            }
+        });
     }
 
     private Map<String, RaftStatusReport> pollAll(String request) {

@@ -112,14 +112,15 @@ record ManualStepper(
 
     private void record(Move.Kind kind, MessageEvent message) throws IOException {
         if (moves.isEnabled()) {
-            record(kind, Move.identify(message, control.state().held()));
+            var held = control.state().held();
+            moves.add(kind, Move.identify(message, held), summarize(), message.number(), held);
         }
     }
 
     /** Notes a move that is about to be made, if the lab logs its moves. */
     void record(Move.Kind kind, List<String> words) throws IOException {
         if (moves.isEnabled()) {
-            moves.add(kind, words, summarize());
+            moves.add(kind, words, summarize(), 0, control.state().held());
         }
     }
 
@@ -145,6 +146,7 @@ record ManualStepper(
         for (var node : nodes) {
             var before = inspector.poll();
             record(Move.Kind.TIMEOUT, List.of(node));
+            inspector.advanceLeaderlessTimers();
             if (!inspector.expireTimer(node)) {
                 throw silent(node);
             }

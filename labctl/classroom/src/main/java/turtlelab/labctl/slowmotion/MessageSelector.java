@@ -21,10 +21,12 @@ public record MessageSelector(Optional<Long> number, List<String> from, List<Str
     }
 
     boolean matches(MessageEvent message) {
-        return number.map(it -> it == message.number()).orElse(true)
-                && allows(from, message.link().from())
-                && allows(to, message.link().to())
-                && allows(kinds, message.kind());
+        return number.map(it -> it == message.number()).orElse(true) && matches(Move.name(message));
+    }
+
+    /** Whether it selects a message that a {@link Move} names by its sender, receiver and kind. */
+    public boolean matches(List<String> name) {
+        return allows(from, name.get(0)) && allows(to, name.get(1)) && allows(kinds, name.get(2));
     }
 
     /** Whether it names a sender, a receiver or a kind. */

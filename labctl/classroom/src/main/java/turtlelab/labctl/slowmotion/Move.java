@@ -1,9 +1,11 @@
 package turtlelab.labctl.slowmotion;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.fault.relay.MessageEvent;
@@ -15,8 +17,33 @@ import turtlelab.labctl.fault.relay.MessageEvent;
  *     arguments of a command
  * @param before the running nodes just before it
  * @param continues whether the same command has also made the move before it
+ * @param message the number that a delivered or dropped message has in this run; otherwise 0
+ * @param held the sender, receiver and kind of each message that was held just before it, the oldest first
  */
-public record Move(Kind kind, List<String> words, Map<String, NodeSummary> before, boolean continues) {
+public record Move(
+        Kind kind,
+        List<String> words,
+        Map<String, NodeSummary> before,
+        boolean continues,
+        long message,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<String>> held) {
+
+    /** Creates a move that concerns no message. */
+    public Move(Kind kind, List<String> words, Map<String, NodeSummary> before, boolean continues) {
+        this(kind, words, before, continues, 0, List.of());
+    }
+
+    /** Returns this move for a run in which its message has another number. */
+    public Move withMessage(long number) {
+        return new Move(kind, words, before, continues, number, held);
+    }
+
+    /** Whether the participant has made it, and it is no mere marker. */
+    @JsonIgnore
+    public boolean isMade() {
+        return kind != Kind.STEP && kind != Kind.END;
+    }
+
     /** What was done. */
     public enum Kind {
         DELIVER,
@@ -44,7 +71,7 @@ public record Move(Kind kind, List<String> words, Map<String, NodeSummary> befor
         return Stream.concat(name.stream(), Stream.of(String.valueOf(older))).toList();
     }
 
-    private static List<String> name(MessageEvent message) {
+    static List<String> name(MessageEvent message) {
         return List.of(message.link().from(), message.link().to(), message.kind());
     }
 
@@ -66,14 +93,20 @@ public record Move(Kind kind, List<String> words, Map<String, NodeSummary> befor
             case TIMEOUT -> "time out " + words.getFirst();
             case NEXT -> "advance time";
             case COMMAND -> String.join(" ", words);
-            case REQUEST ->
-                words.stream()
-                        .dropWhile(it -> !it.matches("get|put|del"))
-                        .limit(2)
-                        .collect(Collectors.joining(" "));
+            case REQUEST -> String.join(" ", subject());
             case RESUME -> "resume time";
             case STEP -> "next step";
             case END -> "stop";
         };
+    }
+
+    /** Its words, of which a request keeps only its verb and key. */
+    public List<String> subject() {
+        return kind == Kind.REQUEST
+                ? words.stream()
+                        .dropWhile(it -> !it.matches("get|put|del"))
+                        .limit(2)
+                        .toList()
+                : words;
     }
 }

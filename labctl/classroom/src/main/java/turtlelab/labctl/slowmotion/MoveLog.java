@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import turtlelab.common.text.AtomicFile;
+import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.SharedFile;
 
 /**
@@ -56,9 +57,12 @@ public final class MoveLog {
         return Files.exists(file);
     }
 
-    void add(Move.Kind kind, List<String> words, Map<String, NodeSummary> before) throws IOException {
+    void add(Move.Kind kind, List<String> words, Map<String, NodeSummary> before, long message, List<MessageEvent> held)
+            throws IOException {
         if (!isFull()) {
-            Files.writeString(file, toLine(new Move(kind, words, before, hasAdded)), StandardOpenOption.APPEND);
+            var names = held.stream().map(Move::name).toList();
+            Files.writeString(
+                    file, toLine(new Move(kind, words, before, hasAdded, message, names)), StandardOpenOption.APPEND);
             hasAdded = true;
         }
     }

@@ -33,7 +33,8 @@ final class StageEventEmitter {
         for (var call : report.calls()) {
             var response = Optional.of(call.response()).filter(it -> !it.isEmpty());
             if (before == null ? response.isEmpty() : !before.calls().contains(call)) {
-                listener.accept(new LabEvent.Call(node, call.number(), call.request(), response, call.failed()));
+                listener.accept(new LabEvent.Call(
+                        node, call.number(), call.request(), response, call.failed(), call.began(), call.ended()));
             }
         }
     }

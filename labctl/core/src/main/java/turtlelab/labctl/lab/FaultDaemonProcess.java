@@ -14,11 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import turtlelab.common.base.Clock;
 import turtlelab.common.host.HostSystem;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
 import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.FileTree;
@@ -200,6 +202,20 @@ public final class FaultDaemonProcess {
     public void stop() throws InterruptedException {
         daemon().kill();
         FileTree.remove(path());
+    }
+
+    /** Makes the daemon forget its faults, relays and clock. One that cannot is stopped. */
+    public void reset() throws InterruptedException {
+        try {
+            new LabSocket(path()).send(ResetRequest.LINE, ResetRequest.TIMEOUT);
+        } catch (IOException _) {
+            stop();
+        }
+    }
+
+    /** Deletes all files but those that identify the process. The daemon does this itself, during a reset. */
+    public void deleteState() {
+        FileTree.removeAllBut(path(), Set.of(log(), daemon().pidFile().path()));
     }
 
     private DetachedProcess daemon() {

@@ -232,6 +232,7 @@ public record LabEngine(LiveLab live) {
         var command = new DiskTracer(live, node).prepareLaunch(prepareLaunch(node, conf));
 
         var environment = new HashMap<>(command.environment());
+        environment.putAll(new ExerciseOptions(live.folder()).environment());
         environment.putAll(live.faultDaemon().prepareLaunch(node, conf, live.placement(node)));
         return JitSetting.apply(command.with(environment), live.folder(), false, System.getenv());
     }

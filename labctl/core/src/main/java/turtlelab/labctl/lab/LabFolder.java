@@ -26,6 +26,7 @@ public final class LabFolder {
     private static final String SEAT_PREFIX = NAME + "-";
     private static final String SHORT_LIVED = "short-lived";
     private static final String CREATED = "created";
+    private static final String EMPTIED = "emptied";
 
     private final Path path;
 
@@ -94,6 +95,7 @@ public final class LabFolder {
         try {
             Files.createDirectories(path);
             AtomicFile.write(record(), LabRecord.format(lab));
+            Files.deleteIfExists(saved().resolve(EMPTIED));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -146,6 +148,18 @@ public final class LabFolder {
 
     boolean isShortLived() {
         return saved(SHORT_LIVED).isPresent();
+    }
+
+    /** Deletes the lab's state but keeps its record, so that {@code down} still finds its processes. */
+    public void empty() {
+        FileTree.remove(saved());
+        save(EMPTIED, "true");
+        FileTree.remove(certificates());
+    }
+
+    /** Whether the lab was emptied, and its successor has not been recorded yet. */
+    public boolean isEmptied() {
+        return saved(EMPTIED).isPresent();
     }
 
     /** Deletes the lab's state; its nodes must have been removed. */

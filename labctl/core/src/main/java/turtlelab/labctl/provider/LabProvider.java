@@ -27,6 +27,7 @@ import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.ProvisionAction;
 import turtlelab.labctl.lab.action.RecoverAction;
 import turtlelab.labctl.lab.action.ReplaceAction;
+import turtlelab.labctl.lab.action.ResetAction;
 import turtlelab.labctl.lab.action.RestartAction;
 import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.StartAction;
@@ -179,6 +180,11 @@ public final class LabProvider {
     /** Removes the lab with all its data. */
     public void destroy() throws InterruptedException {
         new DownAction(lab, progress, timeout).run();
+    }
+
+    /** Empties the lab of an exercise, and keeps its processes for the next. Returns false for any other lab. */
+    public boolean resetInPlace() throws InterruptedException {
+        return new ResetAction(lab).run();
     }
 
     /** Deletes the cluster's data and faults, and keeps its machines. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Set;
 
 /** Recursive deletion of a directory. */
 public final class FileTree {
@@ -41,6 +42,15 @@ public final class FileTree {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes everything in the directory except these entries. */
+    public static void removeAllBut(Path folder, Set<Path> kept) {
+        try (var entries = Files.list(folder)) {
+            entries.filter(it -> !kept.contains(it)).toList().forEach(FileTree::remove);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

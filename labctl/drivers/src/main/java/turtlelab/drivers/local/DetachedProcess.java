@@ -35,10 +35,16 @@ public final class DetachedProcess {
 
     private final Path home;
     private final Path log;
+    private final PidFile pidFile;
     private final ProcessTable processes = ProcessTable.OF_HOST;
 
     /** Refers to the daemon of this directory, whether or not it is running. */
     public DetachedProcess(Path home, Path log) {
+        this(home, log, "pid");
+    }
+
+    DetachedProcess(Path home, Path log, String pidFileName) {
+        this.pidFile = new PidFile(home.resolve(pidFileName));
         this.home = home;
         this.log = log;
     }
@@ -128,7 +134,8 @@ public final class DetachedProcess {
         return variable.startsWith("ETCD_") || variable.startsWith("LAB_");
     }
 
-    private PidFile pidFile() {
-        return new PidFile(home.resolve("pid"));
+    /** The file that records the daemon. */
+    public PidFile pidFile() {
+        return pidFile;
     }
 }

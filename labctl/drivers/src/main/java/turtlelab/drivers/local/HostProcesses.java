@@ -54,11 +54,16 @@ public final class HostProcesses {
 
     /** Removes the node's folder with everything in it. */
     public void destroy(NodeSpec node) {
+        standby(node).kill();
         FileTree.remove(home(node));
     }
 
     /** The node's daemon, whether or not it is running. */
     public DetachedProcess daemon(NodeSpec node) {
         return new DetachedProcess(home(node), log(node));
+    }
+
+    StandbyProcess standby(NodeSpec node) {
+        return new StandbyProcess(home(node), log(node));
     }
 }

@@ -82,11 +82,17 @@ public final class LocalDriver implements Driver {
 
     @Override
     public void launch(NodeSpec node, ShellCommand daemon) {
-        processes.daemon(node).launch(List.of(), daemon);
+        standby(node).resume(daemon);
+        processes.daemon(node).launch(List.of(), daemon); // unless it runs now
     }
 
     @Override
     public Optional<NodeProcess> process(NodeSpec node) {
         return processes.daemon(node).process();
+    }
+
+    /** The process that a reset of the node leaves waiting, whether or not there is one. */
+    public StandbyProcess standby(NodeSpec node) {
+        return processes.standby(node);
     }
 }

@@ -24,6 +24,7 @@ import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 import turtlelab.labctl.teach.incident.IncidentHost;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 import turtlelab.labctl.teach.lesson.LabReplacementGuard;
 import turtlelab.labctl.teach.lesson.LessonTarget;
 import turtlelab.labctl.teach.lesson.ProgressStore;
@@ -127,6 +128,10 @@ final class IncidentStartCommand implements Callable<Integer> {
             return;
         }
         progress.note("Removing the existing lab.");
+        new IncidentStore(lab.folder()).discard(); // its canary would reconnect to the new lab
+        if (LabProvider.of(lab, progress).resetInPlace()) {
+            return;
+        }
         var down = host.run(List.of("down"), "");
         if (down.exit() != ExitCodes.OK) {
             throw LabException.unavailable(down.output().strip());

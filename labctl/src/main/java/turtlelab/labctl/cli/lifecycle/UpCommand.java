@@ -209,10 +209,12 @@ public final class UpCommand implements Callable<Integer> {
         %s%s%s
 
         Try next:%s
+          labctl view           (shows the cluster in your browser)
+          labctl lesson start first-cluster
           %s
           labctl status
-          labctl kill leader      (then look again; `labctl up` heals it)
-          labctl down             (removes everything)
+          labctl kill leader    (then look again; `labctl up` heals it)
+          labctl down           (removes everything)
         """.formatted(
                 status.isHealthy() ? "The cluster is healthy" : "The cluster runs",
                 String.join(", ", members),

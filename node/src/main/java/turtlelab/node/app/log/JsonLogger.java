@@ -13,11 +13,9 @@ import turtlelab.node.base.TimeSource;
 
 /** A logger that writes one JSON object per line to stderr, with etcd's field names. */
 final class JsonLogger extends LegacyAbstractLogger {
-    private final Level threshold;
 
-    JsonLogger(String name, Level threshold) {
+    JsonLogger(String name) {
         this.name = name;
-        this.threshold = threshold;
     }
 
     @Override
@@ -42,26 +40,26 @@ final class JsonLogger extends LegacyAbstractLogger {
 
     @Override
     public boolean isTraceEnabled() {
-        return threshold.toInt() <= Level.TRACE.toInt();
+        return LogSetup.thresholdOf(name).toInt() <= Level.TRACE.toInt();
     }
 
     @Override
     public boolean isDebugEnabled() {
-        return threshold.toInt() <= Level.DEBUG.toInt();
+        return LogSetup.thresholdOf(name).toInt() <= Level.DEBUG.toInt();
     }
 
     @Override
     public boolean isInfoEnabled() {
-        return threshold.toInt() <= Level.INFO.toInt();
+        return LogSetup.thresholdOf(name).toInt() <= Level.INFO.toInt();
     }
 
     @Override
     public boolean isWarnEnabled() {
-        return threshold.toInt() <= Level.WARN.toInt();
+        return LogSetup.thresholdOf(name).toInt() <= Level.WARN.toInt();
     }
 
     @Override
     public boolean isErrorEnabled() {
-        return threshold.toInt() <= Level.ERROR.toInt();
+        return LogSetup.thresholdOf(name).toInt() <= Level.ERROR.toInt();
     }
 }

@@ -23,6 +23,8 @@ public sealed interface EngineEvent {
 
     record ElectionTimeout() implements EngineEvent {}
 
+    record MinimumTimeout() implements EngineEvent {}
+
     record Arrived(RaftMessage message) implements EngineEvent {}
 
     record Unreachable(MemberId member) implements EngineEvent {}

@@ -73,6 +73,7 @@ public final class EngineLoop {
                 catchUps.tick();
             }
             case EngineEvent.ElectionTimeout _ -> raft.step(new RaftInput.ElectionTimeout());
+            case EngineEvent.MinimumTimeout _ -> raft.step(new RaftInput.MinimumTimeout());
             case EngineEvent.Arrived(var message) -> received(message);
             case EngineEvent.Unreachable(var member) -> raft.step(new RaftInput.PeerUnreachable(member));
             case EngineEvent.Propose _ -> {}

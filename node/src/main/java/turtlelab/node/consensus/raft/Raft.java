@@ -56,6 +56,11 @@ public final class Raft {
                     leadershipTransfer.tick();
                 }
             }
+            case RaftInput.MinimumTimeout _ -> {
+                if (!isLeader()) {
+                    state.timer.advanceToMinimum();
+                }
+            }
             case RaftInput.ElectionTimeout _ -> {
                 if (!isLeader()) {
                     state.timer.expire();

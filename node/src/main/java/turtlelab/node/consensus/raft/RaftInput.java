@@ -18,6 +18,9 @@ public sealed interface RaftInput {
     /** The election timer expires early, which is as safe as a fast clock. Leaders ignore it. */
     record ElectionTimeout() implements RaftInput {}
 
+    /** The minimum election timeout passes early, which is as safe as a fast clock. Leaders ignore it. */
+    record MinimumTimeout() implements RaftInput {}
+
     record Received(RaftMessage message) implements RaftInput {}
 
     /** Commands that are refused together or appended together. */

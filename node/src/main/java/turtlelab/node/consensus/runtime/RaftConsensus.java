@@ -166,6 +166,11 @@ public final class RaftConsensus implements Consensus, MessageSink {
         inbox.offerMessage(new EngineEvent.ElectionTimeout());
     }
 
+    /** Lets the minimum election timeout pass now, unless the engine is overloaded. */
+    public void advanceElectionTimer() {
+        inbox.offerMessage(new EngineEvent.MinimumTimeout());
+    }
+
     private Inspection inspectNow(int entries) {
         return new Inspection(loop.raft().debugView(entries), runtime.tick(), ticker.toNextTick());
     }

@@ -12,6 +12,7 @@ import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.StepCondition;
+import turtlelab.common.labcontrol.CrashDetection;
 
 /** A parser for a lesson file that has the section {@code incident} in place of steps. */
 final class IncidentParser {
@@ -53,6 +54,7 @@ final class IncidentParser {
                 CaptureParser.all(root.get("learn")),
                 steps,
                 "",
+                CrashDetection.CONNECTION,
                 true);
         boolean losesOrders = yaml.get("loses-orders")
                 .map(it -> it.oneOf("value", List.of("true", "false")).equals("true"))

@@ -11,6 +11,7 @@ import turtlelab.classroom.lesson.IncidentDefinition;
 import turtlelab.classroom.lesson.IncidentRoles;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonRequirement;
+import turtlelab.common.labcontrol.CrashDetection;
 
 /**
  * The unparsed files of one lesson.
@@ -31,8 +32,8 @@ public record RawLesson(String folder, String location, Map<String, String> file
     /** The names of files: those two, and translations such as {@code text.de.md}. */
     static final String FILE = "lesson\\.yaml|text(\\.[a-z]{2,3})?\\.md";
 
-    private static final List<String> LESSON_KEYS =
-            List.of("title", "goal", "minutes", "after", "start", "learn", "steps", "why", "track", "needs");
+    private static final List<String> LESSON_KEYS = List.of(
+            "title", "goal", "minutes", "after", "start", "learn", "steps", "why", "track", "needs", "crash-detection");
 
     private static final int MAX_MINUTES = 240;
     private static final Pattern INCIDENT_SECTION = Pattern.compile("(?m)^[\"']?incident[\"']? *:");
@@ -81,6 +82,9 @@ public record RawLesson(String folder, String location, Map<String, String> file
                 CaptureParser.all(root.get("learn")),
                 LessonStepParser.all(steps, lessonText, setup),
                 root.get("why").text(),
+                CrashDetection.parse(root.get("crash-detection")
+                        .map(it -> it.oneOf("value", List.of("connection", "timeout")))
+                        .orElse("")),
                 false);
     }
 

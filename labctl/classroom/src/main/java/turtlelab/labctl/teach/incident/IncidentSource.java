@@ -16,6 +16,7 @@ import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** An event source that publishes a lab's incident, every second while it is open. It contacts no node. */
@@ -38,8 +39,14 @@ public final class IncidentSource implements LabEventSource {
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         var waiter = new ChangeWaiter(changes, Clock.SYSTEM);
+        long published = 0;
         while (true) {
             listener.accept(new LabEvent.Pager(current()));
+            var orders = new OrderLog(store.path()).orders();
+            if (!orders.isEmpty() && orders.getLast().at() != published) {
+                published = orders.getLast().at();
+                listener.accept(new LabEvent.Order(published, orders.getLast().millis()));
+            }
             waiter.await(POLL_INTERVAL, store.isOpen() ? POLL_INTERVAL : ChangeWaiter.RESYNC_INTERVAL);
         }
     }

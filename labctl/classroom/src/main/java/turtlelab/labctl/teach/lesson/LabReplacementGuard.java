@@ -34,7 +34,8 @@ public record LabReplacementGuard(LiveLab lab) {
             return Optional.of(
                     "this lab has machines of the driver " + lab.spec().driver());
         }
-        if (lab.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
+        if (lab.folder().saved(LessonChecker.OWNER_KEY).isPresent()
+                || lab.folder().isEmptied()) {
             return Optional.empty(); // its keys are the lesson's
         }
         boolean isShop = incidents.ownsLab();

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.DeadEndForecast;
 import turtlelab.classroom.lesson.check.LessonObservation;
@@ -110,7 +111,7 @@ public final class LessonChecker {
         var unmet = isGone
                 ? List.of(GONE)
                 : timeline.unmet(conditions(lesson, progress.step())).stream()
-                        .map(this::offerUndo)
+                        .map(it -> offerUndo(it, lesson.step(progress.step())))
                         .toList();
         return new LessonSession(
                 lesson,
@@ -121,10 +122,27 @@ public final class LessonChecker {
                 findResult(lesson, progress, timeline.observations()));
     }
 
-    private String offerUndo(String feedback) {
-        return feedback.endsWith(StepHistory.DEAD_END) && describeLastMove().isPresent()
-                ? feedback + " `labctl lesson undo` takes back only your last move."
-                : feedback;
+    private String offerUndo(String feedback, LessonStep step) {
+        if (!feedback.endsWith(StepHistory.DEAD_END) || describeLastMove().isEmpty()) {
+            return feedback;
+        }
+        return feedback
+                + MoveHistory.read(folder)
+                        .findDeparture(step)
+                        .map(it ->
+                                " `labctl lesson undo --from %d` returns to before “%s”, where it could still be finished."
+                                        .formatted(it.number(), it.text()))
+                        .orElse(" `labctl lesson undo` takes back only your last move.");
+    }
+
+    /** The step as it can be read while its lab is set up; empty while another lesson's files are still stored. */
+    Optional<LessonSession> preview(LessonProgress progress) {
+        var lesson = readLesson();
+        if (!lesson.name().equals(progress.lesson()) || lesson.steps().size() != progress.steps()) {
+            return Optional.empty();
+        }
+        var names = names(lesson, lab.get().map(LabObserver::outline).orElse(ObservedLab.NOTHING), List.of());
+        return Optional.of(new LessonSession(lesson, progress, names, false, List.of(NOT_READY), Optional.empty()));
     }
 
     private Optional<String> findResult(Lesson lesson, LessonProgress progress, List<LessonObservation> history) {

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Deadline;
@@ -58,20 +59,28 @@ public final class LessonController {
         checkStart(lesson, target, replace);
         var first = LessonProgress.begin(lesson.name(), lesson.minutes(), steps, FaultStore.now())
                 .before(lesson.firstToReplay(step));
-        store.begin(rawLesson, origin, target, first);
-        new CommandLog(host.folder(), CommandCapture.READER).enable();
-        removeLab();
-        FileTree.remove(store.recording());
-        createLab(lesson, first);
-        beginStep(lesson, first);
-        for (int earlier = first.step(); earlier < step; earlier++) {
-            replayStep();
+        try (var _ = store.setup().begin(first.before(step))) {
+            store.begin(rawLesson, origin, target, first);
+            new CommandLog(host.folder(), CommandCapture.READER).enable();
+            removeLab(lesson.startOf(first.step()));
+            FileTree.remove(store.recording());
+            createLab(lesson, first);
+            beginStep(lesson, first);
+            for (int earlier = first.step(); earlier < step; earlier++) {
+                replayStep();
+            }
         }
+    }
+
+    /** Shows a line in the terminal, and on the page. */
+    void showProgress(String line) {
+        host.showProgress(line);
+        store.setup().showProgress(line);
     }
 
     private void replayStep() throws InterruptedException {
         var session = checker.check().orElseThrow();
-        host.showProgress("Replaying step %d, %s …"
+        showProgress("Replaying step %d, %s …"
                 .formatted(session.progress().step(), session.step().name()));
         var problems = session.progress().met() ? List.<String>of() : solve(session, LessonStep.Variant.SOLVE, _ -> {});
         var solved = checker.check().orElseThrow();
@@ -92,8 +101,11 @@ public final class LessonController {
 
     /** Begins a step of the current lesson with a new lab, and keeps the participant's hints. */
     public void retry(LessonProgress earlier, int step, boolean replace) throws InterruptedException {
-        start(store.draft(), store.origin(), store.target(), replace, step);
-        store.progress().ifPresent(now -> store.change(now, it -> it.continuing(earlier)));
+        try (var _ = store.setup()
+                .begin(earlier.before(Math.clamp(step, 1, earlier.steps())).continuing(earlier))) {
+            start(store.draft(), store.origin(), store.target(), replace, step);
+            store.progress().ifPresent(now -> store.change(now, it -> it.continuing(earlier)));
+        }
     }
 
     /** Advances to the next step, which must exist. */
@@ -104,17 +116,19 @@ public final class LessonController {
             checkStart(lesson, store.target(), replace);
         }
         var moves = lesson.step(session.progress().step() + 1).repeatsMoves() ? readMoves() : List.<Move>of();
-        var next = store.change(session.progress(), LessonProgress::next);
-        if (createsLab) {
-            removeLab();
-            createLab(lesson, next);
+        try (var _ = store.setup().begin(session.progress().next())) {
+            var next = store.change(session.progress(), LessonProgress::next);
+            if (createsLab) {
+                removeLab(lesson.startOf(next.step()));
+                createLab(lesson, next);
+            }
+            if (lesson.step(next.step()).repeatsMoves()) {
+                var runner = new LessonLineRunner(host, checker, lesson, _ -> {}, true);
+                var effect = new MoveRepeater(host.existingLab().orElseThrow(), runner, next).repeat(moves);
+                host.folder().save(LessonChecker.RULE_EFFECT_KEY, effect);
+            }
+            beginStep(lesson, next);
         }
-        if (lesson.step(next.step()).repeatsMoves()) {
-            var runner = new LessonLineRunner(host, checker, lesson, _ -> {}, true);
-            var effect = new MoveRepeater(host.existingLab().orElseThrow(), runner, next).repeat(moves);
-            host.folder().save(LessonChecker.RULE_EFFECT_KEY, effect);
-        }
-        beginStep(lesson, next);
     }
 
     /** The moves of the challenge in this lab, with its final state; none for another lab. */
@@ -138,7 +152,7 @@ public final class LessonController {
             for (var line : lesson.step(progress.step()).before()) {
                 new LessonLineRunner(host, checker, lesson, _ -> {}, true)
                         .execute(line, progress)
-                        .ifPresent(it -> host.showProgress("While preparing this step: " + it));
+                        .ifPresent(it -> showProgress("While preparing this step: " + it));
             }
         }
         if (log.isEnabled()) {
@@ -186,7 +200,8 @@ public final class LessonController {
      * Ends the lesson, and takes down the lab that it has made. Machines are kept, without data.
      */
     public void stop() throws InterruptedException {
-        if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
+        if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()
+                || host.folder().isEmptied()) {
             var machines = host.machines();
             if (machines.isPresent() && store.target().onMachines()) {
                 resetMachines(machines.get());
@@ -229,24 +244,32 @@ public final class LessonController {
         }
     }
 
-    private void removeLab() throws InterruptedException {
+    private void removeLab(LessonSetup next) throws InterruptedException {
         if (store.target().onMachines()) {
             resetMachines(host.machines().orElseThrow());
-        } else {
+        } else if (!checker.canCreate(next) || !resetInPlace()) {
             down();
         }
         stopServices();
     }
 
+    private boolean resetInPlace() throws InterruptedException {
+        var lab = host.existingLab();
+        // An open incident has a canary, and outlives its lab.
+        return lab.isPresent()
+                && !new IncidentStore(host.folder()).isOpen()
+                && LabProvider.of(lab.get()).resetInPlace();
+    }
+
     private void resetMachines(LiveLab lab) throws InterruptedException {
-        host.showProgress("Deleting the keys on the machines …");
+        showProgress("Deleting the keys on the machines …");
         LabProvider.of(lab).resetMachines();
     }
 
     private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var lessonSetup = lesson.startOf(progress.step());
         if (checker.canCreate(lessonSetup)) {
-            host.showProgress("Setting up the lab of this lesson …");
+            showProgress("Setting up the lab of this lesson …");
             new LessonLabBuilder(host, new LessonLineRunner(host, checker, lesson, _ -> {}, true), progress)
                     .build(lessonSetup);
         }
@@ -258,7 +281,7 @@ public final class LessonController {
             var _ = host.run(List.of("incident", "finish", "--give-up"), ""); // a lesson's own
         }
         if (host.folder().isRecorded()) {
-            host.showProgress("Deleting the current lab with its keys …");
+            showProgress("Deleting the current lab with its keys …");
         }
         var result = host.run(List.of("down"), "");
         if (result.exit() != 0) {

@@ -1,6 +1,7 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +16,11 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.ExerciseOptions;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -46,6 +49,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
 
     /** Creates the start state; no node may have data. */
     void build(LessonSetup lessonSetup) throws InterruptedException {
+        removeUnusedProcesses(lessonSetup);
         new LessonServices(host.folder()).start(lessonSetup);
         runLines(lessonSetup.first());
         if (lessonSetup.size() > 0) {
@@ -69,6 +73,21 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 || (isPaused && !runner.lesson().step(progress.step()).repeatsMoves())) {
             new MoveLog(host.folder().moves()).enable();
         }
+    }
+
+    /** A lab that was reset in place has left its processes, of which this setup may need fewer or none. */
+    private void removeUnusedProcesses(LessonSetup setup) throws InterruptedException {
+        var emptied = host.existingLab().filter(_ -> host.folder().isEmptied());
+        if (emptied.isEmpty()) {
+            return;
+        }
+        if (setup.size() == 0 || !setup.first().isEmpty() || toSpec(setup).engine() != Engine.TURTLED) {
+            LabProvider.of(emptied.get()).destroy();
+            return;
+        }
+        var unused = new ArrayList<>(emptied.get().spec().nodes());
+        unused.removeAll(toSpec(setup).nodes());
+        emptied.get().destroy(unused);
     }
 
     /** Where it can, it decides the first election, so that every run has the same terms. */
@@ -182,6 +201,9 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             lab.folder().markShortLived();
 
             lab.faultDaemon().setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+        }
+        if (lab.driver() instanceof LocalDriver && lab.spec().engine() == Engine.TURTLED) {
+            new ExerciseOptions(lab.folder()).enable(runner.lesson().crashDetection());
         }
         var history = runner.checker().store().history().read();
         var placeholders = runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
@@ -30,8 +31,10 @@ import turtlelab.labctl.teach.command.ShortPaths;
 public final class LessonSource implements LabEventSource {
 
     private static final Duration BRIEF_SETUP = Duration.ofMillis(500);
+    private static final Pattern MESSAGE_COMMAND = Pattern.compile("labctl time (deliver|drop)");
     private static final Duration SETUP_POLL = Duration.ofMillis(50);
 
+    private final LabFolder folder;
     private final ProgressStore store;
     private final LessonChecker checker;
     private final UnaryOperator<String> paths;
@@ -46,6 +49,7 @@ public final class LessonSource implements LabEventSource {
     /** A source whose texts name files as the command box does, if the participant has no terminal. */
     public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab, boolean isHosted, ChangeSignal changes) {
         this.lab = lab;
+        this.folder = folder;
         trigger = new CheckTrigger(changes, Clock.SYSTEM);
         var scratch = new ProgressStore(folder).scratch().toString();
         paths = it ->
@@ -81,27 +85,35 @@ public final class LessonSource implements LabEventSource {
     Optional<LabEvent> poll() throws InterruptedException {
         try {
             awaitBriefSetup();
+            var setup = store.setup().read();
+            if (setup.isPresent()) {
+                unmetStep = Optional.empty();
+                return checker.preview(setup.get().shown())
+                        .map(it -> event(it, Optional.of(setup.get().line())));
+            }
             var session = checker.check();
+            if (store.setup().read().isPresent()) {
+                return Optional.empty(); // the check has seen a lab that is being replaced
+            }
             unmetStep = session.filter(it -> !it.unmet().isEmpty());
-            return Optional.of(session.map(this::event).orElseGet(this::none));
+            return Optional.of(session.map(it -> event(it, Optional.empty())).orElseGet(this::none));
         } catch (InvalidLessonException | LabException | UncheckedIOException _) {
             return Optional.empty(); // a lesson or a lab is being replaced concurrently
         }
     }
 
-    private LabEvent.Lesson event(LessonSession session) {
+    private LabEvent.Lesson event(LessonSession session, Optional<String> setup) {
         var lesson = session.lesson();
         var progress = session.progress();
         var notice = store.notice();
         var unmet = session.unmet().stream().findFirst();
         Optional<String> why =
                 progress.isFinished() ? Optional.of(session.placeholders().expand(lesson.why())) : Optional.empty();
-        // Until then, the text's commands have placeholders for their addresses.
-        var text = progress.hasBegun() ? paths.apply(session.text()) : "Setting up this step …";
+        var text = paths.apply(session.text());
         var hints = session.hints().stream().map(paths).toList();
         var texts = new ArrayList<>(List.of(lesson.goal(), text));
         texts.addAll(hints);
-        var controls = controls(session);
+        var controls = controls(session, setup);
         texts.addAll(controls.choices());
         Stream.of(unmet, why, notice, controls.question())
                 .flatMap(Optional::stream)
@@ -127,25 +139,39 @@ public final class LessonSource implements LabEventSource {
                 Optional.of(controls));
     }
 
-    private LabEvent.StepControls controls(LessonSession session) {
+    private LabEvent.StepControls controls(LessonSession session, Optional<String> setup) {
+        boolean isReady = session.progress().hasBegun() && setup.isEmpty();
         var question = session.question();
         var progress = session.progress();
         boolean wasChecked = progress.failedInARow() > 0 || progress.here().told() || session.isLabMissing();
         var guide = new LabEvent.StepGuide(
                 StepTools.of(session.lesson(), progress.step()),
-                checker.forecastDeadEnds(session),
+                isReady ? checker.forecastDeadEnds(session) : Map.of(),
                 wasChecked,
                 session.isDeadEnd(),
                 session.result(),
-                !progress.hasBegun(),
-                checker.describeLastMove());
+                !isReady,
+                checker.describeLastMove(),
+                setup,
+                isReady ? Optional.of(guideMoves(session)) : Optional.empty());
         return new LabEvent.StepControls(
                 session.progress().began(),
-                progress.hasBegun() ? session.commands().stream().map(paths).toList() : List.of(),
+                session.commands().stream().map(paths).toList(),
                 question.map(LiveQuestion::ask),
                 question.map(LiveQuestion::choices).orElse(List.of()),
                 session.lesson().uses("incident"),
                 Optional.of(guide));
+    }
+
+    /** A step that only states its goal highlights no message until a hint has given the command. */
+    private LabEvent.MoveGuide guideMoves(LessonSession session) {
+        var history = MoveHistory.read(folder);
+        var told = Stream.concat(Stream.of(session.text()), session.hints().stream());
+        boolean namesMove = !session.progress().met() && told.anyMatch(MESSAGE_COMMAND.asPredicate());
+        return new LabEvent.MoveGuide(
+                history.listUndoable(),
+                session.isDeadEnd() ? history.findDeparture(session.step()) : Optional.empty(),
+                namesMove ? history.listNextMessages(session.step()) : List.of());
     }
 
     private static Optional<Map<String, String>> html(Stream<String> texts) {

@@ -1,5 +1,7 @@
 package turtlelab.labctl.teach.lesson;
 
+import java.util.ArrayList;
+import java.util.List;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.LabException;
@@ -8,7 +10,7 @@ import turtlelab.labctl.slowmotion.MoveLog;
 import turtlelab.labctl.slowmotion.TimeController;
 
 /**
- * An undoer of the last move in a paused lesson. Real processes cannot go back, so it repeats the others on a new lab.
+ * An undoer of moves in a paused lesson. Real processes cannot go back, so it repeats the others on a new lab.
  */
 public final class MoveUndoer {
     private final LessonHost host;
@@ -25,27 +27,37 @@ public final class MoveUndoer {
 
     /** Takes back the last move, also if it belongs to an earlier step, and returns a phrase for it. */
     public String undo(LessonSession session) throws InterruptedException {
-        var plan = UndoPlan.require(host.folder());
+        return undo(session, UndoPlan.require(host.folder()));
+    }
+
+    /** Takes back the move of this number and all later ones, and returns a phrase for them. */
+    public String undoFrom(LessonSession session, int number) throws InterruptedException {
+        return undo(session, MoveHistory.read(host.folder()).planUndo(number));
+    }
+
+    private String undo(LessonSession session, UndoPlan plan) throws InterruptedException {
         var lesson = session.lesson();
         int first = session.progress().step();
         while (first > 1 && lesson.step(first).start().isEmpty()) {
             first--;
         }
-        controller.start(store.draft(), store.origin(), store.target(), false, first);
-        try {
-            repeat(lesson, plan);
-        } finally {
-            store.progress().ifPresent(now -> store.change(now, it -> it.continuing(session.progress())));
+        try (var _ = store.setup().begin(session.progress())) {
+            controller.start(store.draft(), store.origin(), store.target(), false, first);
+            try { // Each repeated move is logged as a command of its own, so the log is written again.
+                new MoveLog(host.folder().moves()).write(repeat(lesson, plan));
+            } finally {
+                store.progress().ifPresent(now -> store.change(now, it -> it.continuing(session.progress())));
+            }
         }
-        // Each repeated move was logged as a command of its own.
-        new MoveLog(host.folder().moves()).write(plan.kept());
         return plan.describe();
     }
 
-    private void repeat(Lesson lesson, UndoPlan plan) throws InterruptedException {
+    /** Returns the kept moves with the numbers that their messages have now. */
+    private List<Move> repeat(Lesson lesson, UndoPlan plan) throws InterruptedException {
         var lab = host.existingLab().orElseThrow();
         var time = new TimeController(lab, false);
         var runner = new LessonLineRunner(host, checker, lesson, _ -> {}, true);
+        var repeated = new ArrayList<Move>();
         for (var move : plan.kept()) {
             if (!move.continues()) {
                 var _ = checker.check(); // a `once` condition needs the states that the participant's commands left
@@ -53,14 +65,18 @@ public final class MoveUndoer {
             var progress = store.progress().orElseThrow();
             if (move.kind() == Move.Kind.STEP) {
                 controller.beginStep(lesson, store.change(progress, it -> it.before(it.step() + 1)));
+                repeated.add(move);
                 continue;
             }
-            host.showProgress("Repeating: " + Printable.line(move.describe()));
+            controller.showProgress("Repeating: " + Printable.line(move.describe()));
             var problem = new MoveRepeater(lab, runner, progress).make(move, time);
             if (problem.isPresent()) {
                 throw createFailure(
                         "`%s` was not possible (%s)".formatted(Printable.line(move.describe()), problem.get()));
             }
+            var logged = new MoveLog(host.folder().moves()).read();
+            boolean wasMade = !logged.isEmpty() && logged.getLast().words().equals(move.words());
+            repeated.add(move.withMessage(wasMade ? logged.getLast().message() : 0));
         }
         var now = time.summarize();
         for (var then : plan.undone().getFirst().before().entrySet()) {
@@ -69,6 +85,7 @@ public final class MoveUndoer {
                 throw createFailure(then.getKey() + " is in another state");
             }
         }
+        return repeated;
     }
 
     private static LabException createFailure(String what) {

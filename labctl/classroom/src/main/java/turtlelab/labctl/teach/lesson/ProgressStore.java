@@ -103,7 +103,11 @@ public final class ProgressStore {
 
     /** The files that change when the participant or the trainer acts, in any process. */
     public List<Path> listChangingFiles() {
-        return List.of(path.resolve(PROGRESS), path.resolve("notice"), history().file());
+        return List.of(path.resolve(PROGRESS), path.resolve("notice"), history().file(), setup().file());
+    }
+
+    SetupMarker setup() {
+        return new SetupMarker(path.resolve("setup.json"));
     }
 
     Path logCursors() {

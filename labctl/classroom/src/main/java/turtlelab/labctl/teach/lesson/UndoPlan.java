@@ -9,7 +9,7 @@ import turtlelab.labctl.slowmotion.Move;
 import turtlelab.labctl.slowmotion.MoveLog;
 
 /**
- * The moves of a lab, divided before the participant's last command.
+ * The moves of a lab, divided before the first that is taken back.
  *
  * @param kept the moves to repeat on a new lab
  * @param undone never empty
@@ -35,7 +35,7 @@ record UndoPlan(List<Move> kept, List<Move> undone) {
         int last = -1;
         for (int i = 0; i < moves.size(); i++) {
             var kind = moves.get(i).kind();
-            if (kind != Move.Kind.STEP && kind != Move.Kind.END && !moves.get(i).continues()) {
+            if (moves.get(i).isMade() && !moves.get(i).continues()) {
                 last = i;
             }
             if (kind == Move.Kind.RESUME) {
@@ -49,7 +49,7 @@ record UndoPlan(List<Move> kept, List<Move> undone) {
 
     /** A phrase for what is taken back. */
     String describe() {
-        long more = undone.stream().skip(1).takeWhile(Move::continues).count();
+        long more = undone.stream().skip(1).filter(Move::isMade).count();
         return Printable.line(undone.getFirst().describe()) + (more == 0 ? "" : ", and " + more + " more");
     }
 }

@@ -23,10 +23,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
     List<String> of(LabAction action) {
         var params = action.words();
         return switch (action.verb()) {
-            case KILL -> line("kill", node(params, 0));
-            case PAUSE -> line("pause", node(params, 0));
-            case RESUME -> line("resume", node(params, 0));
-            case START -> line("start", node(params, 0));
+            case KILL, PAUSE, RESUME, START, REPLACE -> line(lineNamedBy(action).getFirst(), node(params, 0));
             case ISOLATE -> line("fault add isolate", node(params, 0));
             case CUT -> line("fault add partition", node(params, 0), "/", node(params, 1));
             case SLOW -> line("fault add delay", node(params, 0), ADDED_LATENCY);
@@ -52,6 +49,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case LOSE -> line("time drop", params.getFirst());
             case DELIVER_ALL -> line("time deliver --all");
             case DROP_ALL -> line("time drop --all");
+            case LESSON_UNDO_FROM -> line("lesson undo --from", params.getFirst());
             case LESSON_RETRY -> line("lesson retry --step", params.getFirst());
             case LESSON_START -> line("lesson start", params.getFirst());
             case LESSON_START_ETCD -> line("lesson start --engine etcd", params.getFirst());

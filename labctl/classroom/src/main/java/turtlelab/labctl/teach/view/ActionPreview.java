@@ -54,6 +54,7 @@ record ActionPreview(LabViewState view) {
             case INCIDENT_HINT -> harmless("A hint costs " + IncidentScore.HINT_COST + " points.");
             case INCIDENT_GIVE_UP -> new Prediction(false, GIVE_UP, List.of());
             case REMOVE -> removing(name);
+            case REPLACE -> harmless(name + " joins as a new member without its old data, and catches up.");
             case ADD -> adding();
             case START, RESUME -> harmless(returning(name));
             case SLOW -> harmless(slowing(name));

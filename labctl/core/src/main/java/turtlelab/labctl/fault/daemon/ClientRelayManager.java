@@ -152,4 +152,12 @@ final class ClientRelayManager {
     private static RelayLink link(ClientEndpoints.Endpoint endpoint) {
         return new RelayLink(endpoint.client(), endpoint.node());
     }
+
+    /** Ends all relays. Connections of a relay that was closed earlier end once nothing holds up their data. */
+    void abort() throws IOException {
+        for (var relay : open.values()) {
+            relay.abort();
+        }
+        faultTable.set(Map.of());
+    }
 }

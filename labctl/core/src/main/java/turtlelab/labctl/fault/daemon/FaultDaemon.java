@@ -1,5 +1,6 @@
 package turtlelab.labctl.fault.daemon;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.host.ProcFs;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
@@ -47,11 +50,15 @@ public final class FaultDaemon {
     private final ReconcileTimer timer = new ReconcileTimer();
     private final ReconcileTimer expiryTimer = new ReconcileTimer();
     private final Set<String> logged = new HashSet<>();
+    private final MessageHoldQueue holdQueue;
+    private final ResetRequest reset = new ResetRequest();
+    private final Thread expiry =
+            Thread.ofPlatform().daemon().name("fault-expiry").unstarted(this::healExpiredFaults);
+    private Closeable control = () -> {};
 
     private FaultDaemon(LiveLab lab) {
         this.lab = lab;
-        var holdQueue =
-                new MessageHoldQueue(lab.faultDaemon().clock(), new TrafficObserver(Clock.SYSTEM, FaultStore::now));
+        holdQueue = new MessageHoldQueue(lab.faultDaemon().clock(), new TrafficObserver(Clock.SYSTEM, FaultStore::now));
         var inherited = new FaultStore(lab.faultDaemon()).read().faults();
         nodes = new NodeReconciler(
                 List.of(
@@ -62,20 +69,24 @@ public final class FaultDaemon {
         relayManager = new RelayManager(nodes.processes(), holdQueue);
         var traffic = new TrafficRecorder(FaultStore::now);
         clientRelays = new ClientRelayManager(holdQueue, traffic);
+        var _ = reset.requested().thenRun(timer::wake);
         try {
-            RelayControlHandler.open(lab.faultDaemon(), holdQueue, timer, traffic);
+            control = RelayControlHandler.open(lab.faultDaemon(), holdQueue, timer, traffic, this::requestReset);
         } catch (IOException e) { // relays still work, at normal speed and unobserved
             log(e);
         }
     }
 
     /** Runs for as long as the lab exists. */
-    public static void main(String[] args) throws InterruptedException {
+    public static void main(String[] args) throws InterruptedException, IOException {
         var folder = folder().orElseThrow();
         var daemon = new FaultDaemon(LiveLab.on(folder.recorded().orElseThrow(), folder));
-        Thread.ofPlatform().daemon().name("fault-expiry").start(daemon::healExpiredFaults);
+        daemon.expiry.start();
         var settled = Deadline.in(SETTLE_TIME, Clock.SYSTEM);
         for (var now = folder(); now.isPresent(); now = folder()) {
+            if (daemon.reset.isRequested()) {
+                daemon = daemon.replace();
+            }
             var pause = ReconcileTimer.IDLE_PAUSE;
             try {
                 daemon.reloadLab(now.get());
@@ -87,6 +98,29 @@ public final class FaultDaemon {
                 settled = Deadline.in(SETTLE_TIME, Clock.SYSTEM);
             }
         }
+    }
+
+    private String requestReset() {
+        return lab.folder().isEmptied() ? reset.submit() : "refused: the lab is in use";
+    }
+
+    /** Ends this daemon's threads and sockets, and returns a new daemon without faults for the same process. */
+    private FaultDaemon replace() throws IOException, InterruptedException {
+        expiry.interrupt();
+        if (!expiry.join(ResetRequest.TIMEOUT)) {
+            throw new IOException("the healing of an expired fault does not end");
+        }
+        control.close();
+        throttler.set(lab, new EffectiveFaults(List.of(), 0));
+        relayManager.abort();
+        clientRelays.abort();
+        holdQueue.set(ClockSpeed.FULL, Duration.ZERO); // releases the threads that wait for held messages
+        holdQueue.observer().news().signal();
+        lab.faultDaemon().deleteState();
+        var successor = new FaultDaemon(LiveLab.on(lab.spec(), lab.folder()));
+        successor.expiry.start();
+        reset.finish();
+        return successor;
     }
 
     /** The lab's folder, even if it has been moved. */

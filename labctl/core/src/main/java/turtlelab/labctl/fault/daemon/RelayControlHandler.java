@@ -3,6 +3,7 @@ package turtlelab.labctl.fault.daemon;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.labclock.ClockSpeed;
@@ -10,6 +11,7 @@ import turtlelab.common.labcontrol.ControlConnection;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
 import turtlelab.labctl.fault.traffic.TrafficRecorder;
@@ -21,24 +23,31 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
     private final MessageHoldQueue holdQueue;
     private final ReconcileTimer timer;
     private final TrafficRecorder traffic;
+    private final Supplier<String> reset;
     private final ChangeSignal.Listener news;
     private TrafficObserver.@Nullable Subscription subscription;
 
-    private RelayControlHandler(MessageHoldQueue holdQueue, ReconcileTimer timer, TrafficRecorder traffic) {
+    private RelayControlHandler(
+            MessageHoldQueue holdQueue, ReconcileTimer timer, TrafficRecorder traffic, Supplier<String> reset) {
+        this.reset = reset;
         this.timer = timer;
         this.traffic = traffic;
         this.holdQueue = holdQueue;
         news = holdQueue.observer().news().listen();
     }
 
-    /** Serves on the fault daemon's socket until the daemon exits. */
-    static void open(
-            FaultDaemonProcess daemon, MessageHoldQueue holdQueue, ReconcileTimer timer, TrafficRecorder traffic)
+    /** Serves on the fault daemon's socket until it is closed. */
+    static ControlSocketServer open(
+            FaultDaemonProcess daemon,
+            MessageHoldQueue holdQueue,
+            ReconcileTimer timer,
+            TrafficRecorder traffic,
+            Supplier<String> reset)
             throws IOException {
-        ControlSocketServer.open(
+        return ControlSocketServer.open(
                 "relay-control",
                 new LabSocket(daemon.path()).listen(),
-                () -> new RelayControlHandler(holdQueue, timer, traffic));
+                () -> new RelayControlHandler(holdQueue, timer, traffic, reset));
     }
 
     @Override
@@ -47,6 +56,9 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
         if (request.equals(FaultDaemonProcess.WAKE)) {
             timer.wake();
             return LabSocket.DONE;
+        }
+        if (request.equals(ResetRequest.LINE)) {
+            return reset.get();
         }
         if (request.equals(RelayControlClient.POLL_TRAFFIC)) {
             return ControlConnection.encode(pollTraffic());

@@ -124,4 +124,12 @@ final class RelayManager {
         toReset.addAll(resets.takeDue(effective));
         open.values().forEach(relay -> relay.reset(toReset));
     }
+
+    /** Ends all relays. Connections of a relay that was closed earlier end once nothing holds up their data. */
+    void abort() throws IOException {
+        for (var relay : open.values()) {
+            relay.abort();
+        }
+        faultTable.set(Map.of());
+    }
 }

@@ -116,4 +116,10 @@ public final class Relay implements AutoCloseable {
     public void close() throws IOException {
         listener.close();
     }
+
+    /** Stops accepting, and resets all connections. */
+    public void abort() throws IOException {
+        close();
+        connections.forEach(RelayConnection::reset);
+    }
 }

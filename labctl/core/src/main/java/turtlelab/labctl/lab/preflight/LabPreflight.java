@@ -46,12 +46,20 @@ public record LabPreflight(LiveLab lab) {
         if (here > 0) { // else it is a machine's own memory and disk
             var resources = new ResourceCheck(lab);
             boolean isNew = !lab.folder().isRecorded(); // the heap cannot be changed later
-            findings.add(resources.memory(here, isNew ? nodes.size() : 0));
+            int newProcesses =
+                    here - (int) nodes.stream().filter(this::hasStandby).count();
+            if (newProcesses > 0) {
+                findings.add(resources.memory(newProcesses, isNew ? nodes.size() : 0));
+            }
             findings.add(resources.disk(here));
             findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
             findings.addAll(ofOtherEngine(nodes));
         }
         return findings;
+    }
+
+    private boolean hasStandby(NodeSpec node) {
+        return lab.driver() instanceof LocalDriver local && local.standby(node).isWaiting();
     }
 
     private List<Diagnostic> ofOtherEngine(List<NodeSpec> nodes) {

@@ -58,4 +58,9 @@ public final class ElectionTimer {
     public void expire() {
         elapsed = timeout;
     }
+
+    /** Counts the minimum election timeout as elapsed. */
+    public void advanceToMinimum() {
+        elapsed = Math.max(elapsed, electionTicks);
+    }
 }

@@ -115,7 +115,7 @@ final class KeyWatcher implements AutoCloseable {
         return new LabEvent.Key(change.revision(), abbreviate(change.key()), value, change.leased());
     }
 
-    private static String abbreviate(String text) {
+    static String abbreviate(String text) {
         return text.codePointCount(0, text.length()) <= MAX_SHOWN_CHARS
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARS)) + "…";

@@ -91,7 +91,7 @@ public final class LabMonitor implements AutoCloseable {
     }
 
     private synchronized Duration follow() {
-        var lab = currentLab.get();
+        var lab = currentLab.get().filter(it -> !it.folder().isEmptied());
         var created = lab.flatMap(it -> it.folder().creationTime());
         boolean isReplaced = watcher.isPresent() && lastCreated.isPresent() && !created.equals(lastCreated);
         lastCreated = created;

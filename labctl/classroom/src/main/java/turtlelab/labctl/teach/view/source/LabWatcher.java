@@ -54,7 +54,14 @@ final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.N
 
         this.lab = lab;
         this.journal = journal;
-        keys = new KeyWatcher(lab.time(), journal::publish);
+        var leases = new LeasePoller(journal);
+        keys = new KeyWatcher(lab.time(), event -> {
+            journal.publish(event);
+            if (event instanceof LabEvent.Key key && key.leased()) {
+                leases.noteLeasedKey();
+                changes.any().signal();
+            }
+        });
         clusters = new ClusterLabels(journal::publish);
         forReaders = new PollerGroup(lab.time());
         always = new PollerGroup(lab.time());
@@ -69,6 +76,7 @@ final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.N
         always.addOnChange("fault-list", changes.setup(), FAULTS_INTERVAL, this::publishFaults);
         always.addOnChange("members", changes.any(), MEMBERS_INTERVAL, this::pollMembers);
         always.addOnChange("split", changes.any(), SPLIT_INTERVAL, this::checkSplit);
+        always.addOnChange("leases", changes.any(), LeasePoller.INTERVAL, () -> leases.poll(lab()));
         var diagnosis = new DiagnosisPoller(journal::publish);
         always.addOnChange(
                 "diagnosis", changes.any(), DiagnosisPoller.INTERVAL, () -> diagnosis.poll(lab(), trackers()));
