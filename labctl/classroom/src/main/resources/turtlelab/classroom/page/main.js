@@ -19,6 +19,7 @@ import { LessonPanel } from "./panel/lesson.js";
 import { setUpAppearance } from "./panel/theme.js";
 import { Replay } from "./panel/replay.js";
 import { SeatPanel } from "./panel/seat.js";
+import { SetupOverlay } from "./panel/setup.js";
 import { SlowMotion } from "./panel/slow-motion.js";
 import { neededTools, Tools } from "./panel/tools.js";
 import { Stream } from "./stream.js";
@@ -34,6 +35,7 @@ const choice = { turtle: "" };
 const slowMotion = new SlowMotion(playhead);
 const box = new CommandBox();
 const course = new CoursePanel(playhead);
+const lesson = new LessonPanel(playhead, box);
 const parts = [
   box.layout,
   new SeatPanel((command) => course.accept(command)),
@@ -41,7 +43,8 @@ const parts = [
   slowMotion,
   new Tools(),
   new Announcements(),
-  new LessonPanel(playhead, box),
+  lesson,
+  new SetupOverlay(),
   course,
   new IncidentPanel(),
   new Replay(stream, playhead),
@@ -49,7 +52,7 @@ const parts = [
   new ClusterDiagram(choice),
   new Graphs(),
   new Logs(choice),
-  new Sequence((message) => slowMotion.createButtons(message)),
+  new Sequence((message) => slowMotion.createButtons(message), (move) => lesson.undo(move)),
   new Lists(playhead),
   new Timeline(playhead),
 ];

@@ -4,18 +4,19 @@
 /** @import { Scene } from "../scene.js" */
 
 import { byId, write } from "../../web/text.js";
+import { findCaption } from "../model/lesson-phase.js";
 import { leaderProgress } from "../model/log-tails.js";
 import { entryName } from "./logs.js";
 
 export class Announcements {
   /** @param {Scene} scene */
   draw({ state }) {
-    const { lab, lesson, alert, news, caption } = state;
+    const { lab, lesson, alert, news } = state;
     const result = lab?.nodes.length ? lesson?.controls?.guide?.result : undefined;
     show("unsafe", lab?.warning ?? "");
     show("alert", result?.replaceAll("`", "") ?? (alert && `${alert}.`));
     const latest = news.toReversed().map(({ text }) => `${text}.`);
-    write(byId("news"), describeUncommitted(state) || latest.join(" ") || caption);
+    write(byId("news"), describeUncommitted(state) || latest.join(" ") || findCaption(state));
   }
 }
 

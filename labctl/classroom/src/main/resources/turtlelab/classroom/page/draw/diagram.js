@@ -11,7 +11,7 @@ import { turtles } from "../model/turtles.js";
 import { links } from "./links.js";
 import { Messages } from "./messages.js";
 import { changes, set, shape } from "./primitives.js";
-import { degrees, frame, isCrowded, places } from "./layout.js";
+import { degrees, frame, places } from "./layout.js";
 import { TurtleShape } from "./turtle.js";
 
 /** Events arrive in batches; without this lag a message would first appear mid-link. */
@@ -68,14 +68,11 @@ export class ClusterDiagram {
       root.remove();
       this.#shapes.delete(name);
     }
-    for (const turtle of this.#turtles) this.#drawTurtle(turtle, isCompact);
+    for (const turtle of this.#turtles) this.#drawTurtle(turtle);
   }
 
-  /**
-   * @param {Turtle} turtle
-   * @param {boolean} isCompact
-   */
-  #drawTurtle(turtle, isCompact) {
+  /** @param {Turtle} turtle */
+  #drawTurtle(turtle) {
     const { name, role } = turtle;
     let drawn = this.#shapes.get(name);
     if (!drawn) {
@@ -89,7 +86,6 @@ export class ClusterDiagram {
     const away = leader ? degrees(at, leader) : degrees(middle, at);
     drawn.draw(turtle, {
       at,
-      crowded: isCompact || isCrowded(this.#places.size),
       gaze: role?.role === "leader" ? 0 : away + 90,
       chosen: this.#choice.turtle === name,
       doomed: turtle.heard && this.#choice.preview?.without.includes(name) === true,

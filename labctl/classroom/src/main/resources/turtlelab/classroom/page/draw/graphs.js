@@ -1,5 +1,6 @@
 // @ts-check
-// Small graphs of three metrics, with a line for each node. The chosen node's line is bold.
+// Small graphs of three metrics, with a line for each node. The chosen node's line is bold. An incident adds
+// the latency of its shop's orders.
 
 /** @import { Metric } from "../model/series.js" */
 /** @import { Scene } from "../scene.js" */
@@ -8,6 +9,7 @@ import { series, WINDOW_MILLIS } from "../model/series.js";
 import { changes, shape } from "./primitives.js";
 
 const SIZE = 100;
+const ORDER_OVERDUE = 3000;
 
 /** @typedef {{metric: Metric, label: string, format: (value: number) => string}} Graph */
 
@@ -29,6 +31,7 @@ export class Graphs {
   draw(scene) {
     if (!this.#changed(Math.floor(scene.time / 1000), scene.choice.turtle)) return;
     byId("graphs").replaceChildren(...GRAPHS.map((each) => graph(each, scene)));
+    drawOrders(scene);
   }
 }
 
@@ -44,16 +47,43 @@ function graph({ metric, label, format }, { state, time, choice }) {
     class: name === choice.turtle ? "chosen" : "",
     d: runs.map((run) => `M${run.map(point).join("L")}h0`).join(""),
   }));
-  const plot = shape("svg", {
-    viewBox: `0 0 ${SIZE} ${SIZE}`,
-    preserveAspectRatio: "none",
-    role: "img",
-    "aria-label": `At most ${format(peak)} in three minutes`,
-  }, ...paths);
+  const plot = createPlot(format(peak), paths);
   const caption = highest
     ? element("p", {}, element("strong", {}, format(highest.value)), ` at ${highest.name}`)
     : element("p", {}, "no samples");
-  return element("div", { id: metric }, element("h2", {}, label), caption, plot);
+  return element("div", { id: metric, class: "graph" }, element("h2", {}, label), caption, plot);
+}
+
+/**
+ * A bar for each order, so that an outage is a gap.
+ * @param {Scene} scene
+ */
+function drawOrders({ journal: { latest }, now }) {
+  byId("orders").hidden = latest.incident?.state !== "open";
+  const orders = latest.orders.filter(({ acknowledged }) => now - acknowledged < WINDOW_MILLIS);
+  const peak = Math.max(1, ...orders.map(({ millis }) => millis));
+  const bars = orders.map(({ acknowledged, millis }) =>
+    `M${SIZE * (1 - (now - acknowledged) / WINDOW_MILLIS)} ${SIZE}v${(-SIZE * millis) / peak}`);
+  const last = latest.orders.at(-1);
+  const silence = now - (last?.acknowledged ?? latest.incident?.began ?? now);
+  const text = last && silence < ORDER_OVERDUE + last.millis
+    ? `the last took ${last.millis} ms` : `none for ${Math.round(silence / 1000)} s`;
+  byId("orders").replaceChildren(
+    element("p", {}, "Orders: ", element("strong", {}, text)),
+    createPlot(`${peak} ms`, [shape("path", { d: bars.join("") })]));
+}
+
+/**
+ * @param {string} peak
+ * @param {Element[]} paths
+ */
+function createPlot(peak, paths) {
+  return shape("svg", {
+    viewBox: `0 0 ${SIZE} ${SIZE}`,
+    preserveAspectRatio: "none",
+    role: "img",
+    "aria-label": `At most ${peak} in three minutes`,
+  }, ...paths);
 }
 
 /** @param {number} value */

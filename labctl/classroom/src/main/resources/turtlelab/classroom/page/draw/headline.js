@@ -4,6 +4,7 @@
 /** @import { Scene } from "../scene.js" */
 /** @import { Stream } from "../stream.js" */
 import { byId, write } from "../../web/text.js";
+import { findCaption } from "../model/lesson-phase.js";
 import { clockTime, set } from "./primitives.js";
 
 const LATE = 200;
@@ -18,10 +19,10 @@ export class Headline {
 
   /** @param {Scene} scene */
   draw(scene) {
-    const { lab, caption } = scene.state;
+    const { lab } = scene.state;
     const count = lab?.nodes.length === 1 ? "1 turtle" : `${lab?.nodes.length} turtles`;
     write(byId("where"), lab?.nodes.length ? `${count}, ${lab.engine}, ${lab.driver}` : "");
-    write(byId("caption"), caption || "Waiting for the lab's state.");
+    write(byId("caption"), findCaption(scene.state) || "Waiting for the lab's state.");
     const [kind, text] = this.#status(scene);
     set(byId("corner"), { class: kind });
     write(byId("corner"), text);

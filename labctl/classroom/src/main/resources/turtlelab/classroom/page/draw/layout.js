@@ -5,16 +5,15 @@
 
 const WIDER = 1.18;
 const FLATTER = { few: 0.62, many: 0.75 };
-const MARGIN = { side: 105, top: 84, bottom: 132 };
-const LEAST = { width: 560, height: 440 };
+const MARGIN = { side: 235, top: 84, bottom: 70 };
+const LEAST = { width: 560, height: 380 };
 const COMPACT_MARGIN = { side: 275, top: 78, bottom: 66 };
-const CROWDED_MARGIN = { side: 215, top: 70, bottom: 70 };
 
 /**
- * Labels below the turtles of such a ring would cover their neighbours, so they go outside it.
+ * Such a ring stays round, so that the labels outside it do not cover each other.
  * @param {number} count
  */
-export function isCrowded(count) {
+function isCrowded(count) {
   return count > 5;
 }
 
@@ -37,10 +36,10 @@ export function places(names, isCompact = false) {
 /**
  * The `viewBox` that holds them with their names.
  * @param {Point[]} points
- * @param {boolean} isCompact whether large labels stand beside the turtles
+ * @param {boolean} isCompact whether the labels are enlarged
  */
 export function frame(points, isCompact) {
-  const margin = isCompact ? COMPACT_MARGIN : isCrowded(points.length) ? CROWDED_MARGIN : MARGIN;
+  const margin = isCompact ? COMPACT_MARGIN : MARGIN;
   const top = Math.min(0, ...points.map(({ y }) => y)) - margin.top;
   const bottom = Math.max(0, ...points.map(({ y }) => y)) + margin.bottom;
   const reach = Math.max(0, ...points.map(({ x }) => Math.abs(x))) + margin.side;
@@ -71,19 +70,6 @@ export function along(from, to, way, aside = 0) {
   const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const far = rim + (length - 2 * rim) * way;
   return { x: from.x + x * far - y * aside, y: from.y + y * far + x * aside };
-}
-
-/**
- * The middle of a link, or the nearest place on it that no label covers.
- * @param {Point} from
- * @param {Point} to
- * @param {Point[]} turtles
- */
-export function freeSpot(from, to, turtles) {
-  const spots = [0.5, 0.65, 0.35, 0.88, 0.12].map((way) => along(from, to, way));
-  const isFree = (/** @type {Point} */ { x, y }) =>
-    !turtles.some((it) => Math.abs(x - it.x) < 70 && y - it.y > 55 && y - it.y < 132);
-  return isCrowded(turtles.length) ? spots[0] : (spots.find(isFree) ?? spots[0]);
 }
 
 /** @param {Point} point */

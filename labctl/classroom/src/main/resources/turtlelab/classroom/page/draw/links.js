@@ -5,7 +5,7 @@
 /** @import { Point } from "./layout.js" */
 import { sameLink } from "../model/traffic.js";
 import { classes, shape } from "./primitives.js";
-import { along, degrees, freeSpot, translate } from "./layout.js";
+import { along, degrees, translate } from "./layout.js";
 
 /** @typedef {{from: Point, to: Point, spot: Point}} Way with the position of its marker */
 
@@ -27,7 +27,7 @@ export function links(places, faults, wouldBeCut) {
     seats.slice(i + 1).map(([to, there]) => {
       const [forth, back] = [on({ from, to }), on({ from: to, to: from })];
       const maybe = wouldBeCut(from, to) && !(forth.some(cuts) && back.some(cuts));
-      const way = { from: here, to: there, spot: freeSpot(here, there, [...places.values()]) };
+      const way = { from: here, to: there, spot: along(here, there, 0.5) };
       const drawn = maybe ? cut(way, SCISSORS, "maybe") : link(way, forth, back);
       const words = [...new Set([...forth, ...back])].map((fault) => fault.words).join("; ");
       drawn.append(shape("title", {}, `${from} and ${to}: ${words || "no faults"}`));

@@ -1,17 +1,18 @@
 // @ts-check
-// The latest keys, what the watch has seen, and what has happened.
+// The latest keys, the locks and leases, what the watch has seen, and what has happened.
 
-/** @import { Key, Moment, Unlisted } from "../model/events.js" */
+/** @import { Key, Lease, Leases, Moment, Unlisted } from "../model/events.js" */
 /** @import { Scene } from "../scene.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 import { byId, element } from "../../web/text.js";
 import { changes, clockTime } from "./primitives.js";
 
-const KEYS_SHOWN = 3;
+const KEYS_SHOWN = 4;
 const MOMENTS_SHOWN = 30;
 
 export class Lists {
   #keysChanged = changes();
+  #leasesChanged = changes();
   #momentsChanged = changes();
   #playhead;
 
@@ -26,6 +27,7 @@ export class Lists {
       fill("keys", latestKeys(state.changes).slice(0, KEYS_SHOWN).map(key), "none seen yet");
       fill("watch", state.changes.slice(0, KEYS_SHOWN).map(change), "no change yet");
     }
+    if (this.#leasesChanged(state.leases)) drawLeases(state.leases);
     const { moments } = journal.chronicle;
     const last = moments.findLastIndex(({ at }) => at <= time);
     if (this.#momentsChanged(moments[last])) {
@@ -83,4 +85,27 @@ function change(event) {
 /** @param {string} text */
 function soft(text) {
   return element("bdi", { class: "soft" }, text);
+}
+
+/** @param {Leases | undefined} event */
+function drawLeases(event) {
+  const { leases = [], locks = [] } = event ?? {};
+  byId("leasing").hidden = leases.length === 0;
+  byId("watching").hidden = leases.length > 0;
+  const lines = locks.flatMap(({ name, queue }) => queue.map((id, place) =>
+    lease(`${name}: ${place === 0 ? "holder" : `waiter ${place}`}`, id, leases.find((it) => it.id === id))));
+  const others = leases.filter(({ id }) => !locks.some(({ queue }) => queue.includes(id)));
+  byId("leases").replaceChildren(...lines, ...others.map((it) => lease(it.keys.join(", ") || "no keys", it.id, it)));
+}
+
+/**
+ * @param {string} label
+ * @param {string} id
+ * @param {Lease | undefined} state
+ */
+function lease(label, id, state) {
+  const line = element("li", { title: `${label}, lease ${id}` },
+    element("bdi", {}, label), soft(`…${id.slice(-4)}`), element("strong", {}, state ? `${state.left} s` : ""));
+  line.style.setProperty("--left", String(state ? state.left / state.granted : 0));
+  return line;
 }

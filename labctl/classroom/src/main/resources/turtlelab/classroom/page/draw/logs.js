@@ -5,7 +5,7 @@
 /** @import { Scene } from "../scene.js" */
 /** @import { Cell, Strip } from "../model/log-tails.js" */
 import { byId, element, write } from "../../web/text.js";
-import { leaderProgress, strips } from "../model/log-tails.js";
+import { INTERNAL, leaderProgress, strips } from "../model/log-tails.js";
 import { changes, tint } from "./primitives.js";
 
 const STAGES = {
@@ -16,15 +16,6 @@ const STAGES = {
   committed: "committed",
   applied: "committed and applied",
 };
-
-/** The display names of the entries that the cluster writes for itself. */
-const INTERNAL = new Map([
-  ["empty", "no-op"],
-  ["version", "cluster version"],
-  ["compare", "hash check"],
-  ["name", "member attributes"],
-  ["members", "configuration change"],
-]);
 
 export class Logs {
   #changed = changes();
@@ -40,21 +31,21 @@ export class Logs {
   /** @param {Scene} scene */
   draw({ state, isStage }) {
     const { lab, logs, health, members, clusters } = state;
-    const progress = leaderProgress(state);
+    const progress = isStage ? leaderProgress(state) : undefined;
     const peers = JSON.stringify(progress?.peers);
     if (!this.#changed(lab, logs, health, members, clusters, peers, isStage)) return;
-    const { indexes, rows, copies, voters, needed } = strips(state, isStage);
+    const { indexes, folds, rows, copies, voters, needed } = strips(state, isStage);
     byId("logs").classList.toggle("many", rows.length > 3);
     const count = (/** @type {number} */ many) =>
       element("td", { class: many >= needed ? "enough" : "" }, many > 0 ? String(many) : "");
-    const columns = [...indexes.map(column), ...progressColumns(progress)];
+    const columns = [...indexes.map((it) => column(it, folds.get(it))), ...progressColumns(progress)];
     byId("logs").replaceChildren(
       element("thead", {}, element("tr", {}, heading("col", "index"), ...columns)),
-      element("tbody", {}, ...rows.map((strip) => row(strip, indexes.length, progress))),
+      element("tbody", {}, ...rows.map((strip) => row(strip, indexes.length, folds, progress))),
       element("tfoot", {}, element("tr", {}, heading("row", "replicas"), ...copies.map(count))),
     );
     const quorum = voters > 0 ? `; quorum is ${needed} of ${voters}` : "";
-    write(byId("logs-title"), `Logs from index ${indexes[0]}${quorum}`);
+    write(byId("logs-title"), `Raft logs${quorum}`);
   }
 }
 
@@ -71,8 +62,14 @@ function short(index) {
   return index < 1000 ? String(index) : `…${String(index).slice(-2)}`;
 }
 
-/** @param {number} index */
-function column(index) {
+/**
+ * @param {number} index
+ * @param {number | undefined} first of the internal entries that the column folds
+ */
+function column(index, first) {
+  if (first !== undefined) {
+    return element("th", { scope: "col", class: "fold" }, element("span", { class: "spoken" }, `${first} to ${index}`));
+  }
   return element("th", { scope: "col", "aria-label": index }, short(index));
 }
 
@@ -87,15 +84,16 @@ function progressColumns(progress) {
 /**
  * @param {Strip} strip
  * @param {number} width
+ * @param {Map<number, number>} folds
  * @param {Progress | undefined} progress
  */
-function row({ name, cells, instead, stale }, width, progress) {
+function row({ name, cells, instead, stale }, width, folds, progress) {
   const peer = progress?.peers.find((each) => each.name === name);
   const known = (peer ? [peer.matchIndex, peer.nextIndex] : []).map((index) =>
     element("td", { class: "progress", title: index }, short(index)));
   const rest = instead
     ? [element("td", { colspan: width }, element("span", { class: "instead" }, instead))]
-    : cells.map(cell);
+    : cells.map((it) => (folds.has(it.index) ? foldedCell(it, folds.get(it.index)) : cell(it)));
   const title = heading("row", name);
   if (!stale) return element("tr", { "data-turtle": name }, title, ...rest, ...known);
   title.append(element("small", {}, ` ${stale}`));
@@ -127,4 +125,16 @@ function cell({ index, stage, entry, lost, diverged }) {
     made.append(element("s", { class: "overwritten", "aria-hidden": "true" }, struck));
   }
   return made;
+}
+
+/**
+ * @param {Cell} last
+ * @param {number | undefined} first
+ */
+function foldedCell({ index, stage }, first) {
+  const isMissing = stage === "missing";
+  const what = first === index ? `internal entry ${index}` : `internal entries ${first} to ${index}`;
+  const words = isMissing ? `${what}, of which this log lacks the end` : what;
+  const box = element("span", { class: `entry ${isMissing ? "missing" : "folded"}`, "aria-hidden": "true" });
+  return element("td", { title: words }, box, element("span", { class: "spoken" }, words));
 }

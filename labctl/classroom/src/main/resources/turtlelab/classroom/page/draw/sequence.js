@@ -1,12 +1,12 @@
 // @ts-check
 // The sequence diagram: a lifeline for the client and each node, and an arrow for each message. Held ones last.
 
-/** @import { Call, Message } from "../model/events.js" */
+/** @import { Call, Message, Move } from "../model/events.js" */
 /** @import { State } from "../model/state.js" */
 /** @import { Scene } from "../scene.js" */
 
 import { byId, element } from "../../web/text.js";
-import { findReasons, isWaiting } from "../model/exchanges.js";
+import { findNextMove, findReasons, isWaiting } from "../model/exchanges.js";
 import { entryName } from "./logs.js";
 import { displayName, tellFields } from "./messages.js";
 import { changes, classes, shorten, tint } from "./primitives.js";
@@ -19,20 +19,26 @@ export class Sequence {
   #list = byId("arrows");
   #changed = changes();
   #controls;
+  #undo;
 
   /** @type {Map<string, HTMLElement>} Rows are kept, so that a click or the focus is not lost. */
   #rows = new Map();
 
-  /** @param {(message: Message) => HTMLElement[]} [controls] the buttons of a held message */
-  constructor(controls = () => []) {
+  /**
+   * @param {(message: Message) => HTMLElement[]} [controls] the buttons of a held message
+   * @param {(move: Move) => void} [undo] takes back this move and all later ones
+   */
+  constructor(controls = () => [], undo = undefined) {
     this.#controls = controls;
+    this.#undo = undo;
     new ResizeObserver(() => this.#scroll()).observe(this.#list);
   }
 
   /** @param {Scene} scene */
-  draw({ state, isStage }) {
+  draw({ state, isStage, live }) {
     const { lab, sent, held, logs, rejections } = state;
-    if (!this.#changed(lab, sent, held, logs, rejections, isStage) || !isStage) return;
+    const moves = live ? state.lesson?.controls?.guide?.moves : undefined;
+    if (!this.#changed(lab, sent, held, logs, rejections, moves, isStage) || !isStage) return;
     const names = [CLIENT, ...(lab?.nodes ?? [])];
     byId("sequence").style.setProperty("--lanes", String(names.length));
     const short = (/** @type {string} */ it) => (names.length > 4 ? it.replace("turtle", "t") : it);
@@ -46,10 +52,18 @@ export class Sequence {
         return [key, before.get(key) ?? createCallRow(it, text, names)];
       }
       const [text, reason] = [label(it, state), reasons.get(it.number)];
-      const key = [it.number, it.fate, text, reason, ...names].join();
-      return [key, before.get(key) ?? this.#createMessageRow(it, text, names, reason)];
+      const move = it.fate === "held" ? undefined : moves?.made.find(({ message }) => message === it.number);
+      const key = [it.number, it.fate, text, reason, move?.number, ...names].join();
+      return [key, before.get(key) ?? this.#createMessageRow(it, text, names, reason, move)];
     }));
     if ([...before.keys()].join() !== [...this.#rows.keys()].join()) this.#replaceRows();
+    const next = findNextMove(held, moves?.next ?? []);
+    for (const row of this.#rows.values()) {
+      const isNext = row.dataset.number === String(next?.number);
+      row.classList.toggle("next", isNext);
+      row.querySelectorAll(".details button").forEach((it, place) =>
+        it.classList.toggle("main", isNext && place === (next?.drop ? 1 : 0)));
+    }
   }
 
   #replaceRows() {
@@ -73,8 +87,9 @@ export class Sequence {
    * @param {string} text
    * @param {string[]} names
    * @param {string | undefined} reason why the receiver has refused or ignored it
+   * @param {Move | undefined} move that has delivered or dropped it
    */
-  #createMessageRow(message, text, names, reason) {
+  #createMessageRow(message, text, names, reason, move) {
     const { number, kind, fate, fields = {} } = message;
     const made = element("li", {
       class: classes(fate === "lost" ? "dropped" : fate, kind.endsWith("refused") && "refused"),
@@ -82,6 +97,12 @@ export class Sequence {
       title: tellFields(message),
     }, element("span", { class: "spoken" }, `${STATES[fate]}: ${tellFields(message)}`));
     appendArrow(made, fate === "lost" ? `${text} ✕` : text, [message.from, message.to], names);
+    if (move) {
+      const title = `Go back to before: ${move.text}`;
+      const back = element("button", { type: "button", class: "undo", title, "aria-label": title });
+      back.onclick = () => this.#undo?.(move);
+      made.append(back);
+    }
     if (reason) made.append(element("p", { class: "reason" }, reason));
     if (fate === "held") {
       const all = Object.entries(fields).map(([name, value]) => `${name}=${value}`).join(" ");

@@ -40,6 +40,7 @@ export class TurtleShape {
         this.#body,
         shape("circle", { class: "shell", r: 33 }),
         shape("path", { class: "scutes", d: SCUTES }),
+        shape("text", { class: "unit", y: -11, "aria-hidden": "true" }, "term"),
         this.#term),
       shape("g", { class: "alarm", transform: "translate(42 -42)" },
         shape("circle", { r: 12 }), shape("text", { y: 6 }, "!")),
@@ -52,22 +53,22 @@ export class TurtleShape {
     this.root.addEventListener("keydown", (key) => {
       if (key.key !== "Enter" && key.key !== " ") return;
       key.preventDefault();
-      choose();
+      this.root.dispatchEvent(new MouseEvent("click"));
     });
   }
 
   /**
    * @param {Turtle} turtle
-   * @param {{at: Point, gaze: number, chosen: boolean, doomed: boolean, crowded: boolean}} pose
+   * @param {{at: Point, gaze: number, chosen: boolean, doomed: boolean}} pose
    */
-  draw(turtle, { at, gaze, chosen, doomed, crowded }) {
+  draw(turtle, { at, gaze, chosen, doomed }) {
     const { role, condition, learner, faults, reason } = turtle;
     const trouble = faults.map(({ kind }) => kind).join(", ") || reason;
     const troubled = turtle.heard && trouble !== "";
     set(this.root, {
       class: classes("turtle", role?.role ?? "silent", condition, learner && "small",
         troubled && "troubled", doomed && "doomed",
-        crowded && (at.x < -1 ? "label-left" : "label-right")),
+        at.x < -1 ? "label-left" : "label-right"),
       transform: translate(at),
       "aria-pressed": chosen,
     });
@@ -79,7 +80,7 @@ export class TurtleShape {
     const note = remark(turtle, troubled ? trouble : "");
     set(this.#note, { class: classes("note", (doomed || note === trouble) && "trouble") });
     this.#note.classList.toggle("tally", note !== "" && note === turtle.tally);
-    write(this.#note, doomed ? "would be unavailable" : shorten(note, crowded ? 18 : 26));
+    write(this.#note, doomed ? "would be unavailable" : shorten(note, 18));
     this.#turn += ((((gaze - this.#turn) % 360) + 540) % 360) - 180; // the shorter way round
     this.#body.style.rotate = `${this.#turn}deg`;
   }

@@ -19,7 +19,7 @@
  * @typedef {{type: "rejection", from: string, to: string, kind: string, term: number,
  *   prevLogIndex: number, reason: string}} Rejection
  * @typedef {{type: "call", name: string, number: number, request: string, response?: string,
- *   failed: boolean}} Call
+ *   failed: boolean, began?: number, ended?: number}} Call
  * @typedef {{type: "progress", name: string,
  *   peers: {name: string, nextIndex: number, matchIndex: number}[]}} Progress
  * @typedef {{type: "metrics", name: string, fsyncMillis?: number, leaderChanges: number,
@@ -46,7 +46,14 @@
  * @typedef {{began: number, commands: string[], question?: string, choices: string[],
  *   usesIncident: boolean, guide?: StepGuide}} StepControls
  * @typedef {{tools: string[], warnings: Record<string, string>, wasChecked: boolean,
- *   deadEnd: boolean, result?: string, settingUp?: boolean, undo?: string}} StepGuide
+ *   deadEnd: boolean, result?: string, settingUp?: boolean, undo?: string, setup?: string,
+ *   moves?: MoveGuide}} StepGuide
+ * @typedef {{number: number, message: number, text: string}} Move
+ * @typedef {{from: string[], to: string[], kinds: string[], drop: boolean}} MessagePattern
+ * @typedef {{made: Move[], departure?: Move, next: MessagePattern[]}} MoveGuide
+ * @typedef {{id: string, left: number, granted: number, keys: string[]}} Lease
+ * @typedef {{type: "leases", leases: Lease[], locks: {name: string, queue: string[]}[]}} Leases
+ * @typedef {{type: "order", acknowledged: number, millis: number}} Order
  * @typedef {{name: string, title: string, track: string, minutes: number}} CourseItem
  * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
  *   finished: string[]}} Course
@@ -57,7 +64,7 @@
  *
  * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
  *   | Unlisted | Clock | Caption | Moment | Lesson | Progress | Metrics | Cluster | Course
- *   | Pager | Rejection | Call) & {at: number}} Seen
+ *   | Pager | Rejection | Call | Leases | Order) & {at: number}} Seen
  */
 
 export {};

@@ -1,7 +1,7 @@
 // @ts-check
 // What belongs together on the stage: a message and the reason for its rejection, a request and its response.
 
-/** @import { Call, Message, Rejection } from "./events.js" */
+/** @import { Call, Message, MessagePattern, Rejection } from "./events.js" */
 /** @import { State } from "./state.js" */
 
 /** The relay plans a message's arrival on a monotonic clock, and reports it in whole milliseconds. */
@@ -47,4 +47,46 @@ export function isSameCall(one, other) {
  */
 export function isWaiting(call, { sent }) {
   return !sent.some((it) => isSameCall(it, call) && it.response !== undefined);
+}
+
+/**
+ * Adds an arrow at its place in causal order. The relay and each node report their own events in order, but any of them
+ * may be read first. All date their events by the host's clock.
+ * @param {(Message | Call)[]} sent
+ * @param {Message | Call} added
+ */
+export function insertInOrder(sent, added) {
+  const isDelivered = (/** @type {Message | Call} */ it) => it.type === "message" && it.fate === "passed";
+  const from = added.type === "call" ? 0 : sent.findLastIndex(isDelivered) + 1;
+  const place = sent.findIndex((it, index) => index >= from && precedes(added, it));
+  return place < 0 ? [...sent, added] : sent.toSpliced(place, 0, added);
+}
+
+/**
+ * Within one millisecond a request comes first, and a response last. Of a dropped message it is known only that it
+ * followed its sending, and a call in an earlier release's recording has no time.
+ * @param {Message | Call} one
+ * @param {Message | Call} other
+ */
+function precedes(one, other) {
+  if (one.type === "message" && one.arrives === undefined) return false;
+  const [first, second] = [one, other].map((it) => {
+    if (it.type === "message") return (it.arrives ?? it.sent) + 0.25;
+    return it.response === undefined ? it.began || NaN : (it.ended || NaN) + 0.5;
+  });
+  return first < second;
+}
+
+/**
+ * The held message that the lesson's step moves next, and whether it drops it.
+ * @param {Message[]} held
+ * @param {MessagePattern[]} patterns
+ */
+export function findNextMove(held, patterns) {
+  const allows = (/** @type {string[]} */ wanted, /** @type {string} */ it) => !wanted.length || wanted.includes(it);
+  for (const { from, to, kinds, drop } of patterns) {
+    const message = held.find((it) => allows(from, it.from) && allows(to, it.to) && allows(kinds, it.kind));
+    if (message) return { number: message.number, drop };
+  }
+  return undefined;
 }

@@ -7,6 +7,16 @@ import { turtles } from "./turtles.js";
 
 const COLUMNS = 10;
 const STAGE_COLUMNS = 4;
+const KEY_COLUMNS = 4;
+
+/** The display names of the entries that the cluster writes for itself. */
+export const INTERNAL = new Map([
+  ["empty", "no-op"],
+  ["version", "cluster version"],
+  ["compare", "hash check"],
+  ["name", "member attributes"],
+  ["members", "configuration change"],
+]);
 
 /** The kinds of entries that a new cluster writes for itself. */
 const BOOTSTRAP = new Set(["name", "version"]);
@@ -29,9 +39,9 @@ export function strips(state, isStage = false) {
     log: turtle.foreign ? undefined : state.logs.get(turtle.name),
   }));
   const logs = all.flatMap(({ log }) => log ?? []);
-  const first = firstIndex(logs, isStage);
-  const length = isStage ? STAGE_COLUMNS : COLUMNS;
-  const indexes = Array.from({ length }, (_, column) => first + column);
+  const hasKeys = logs.some(({ entries }) => entries?.length);
+  const { indexes, folds } = hasKeys && !isStage ? foldColumns(logs) : listColumns(logs, isStage);
+  const first = folds.get(indexes[0]) ?? indexes[0];
   /** @type {Strip[]} */
   const rows = all.map(({ name, log, heard, word, foreign }) => {
     if (foreign) return { name, cells: [], instead: "in another cluster" };
@@ -46,8 +56,10 @@ export function strips(state, isStage = false) {
   });
   const voters = new Set(state.members.filter((each) => !each.learner).map(({ name }) => name));
   const voting = rows.filter(({ name }) => voters.has(name));
-  const copies = indexes.map((_, column) => mostAlike(voting.map(({ cells }) => cells[column])));
-  return { indexes, rows, copies, voters: voters.size, needed: Math.floor(voters.size / 2) + 1 };
+  // A new member begins with its configuration as committed entries, which no majority has replicated.
+  const copies = indexes.map((index, column) =>
+    (folds.has(index) ? 0 : mostAlike(voting.map(({ cells }) => cells[column]))));
+  return { indexes, folds, rows, copies, voters: voters.size, needed: Math.floor(voters.size / 2) + 1 };
 }
 
 /**
@@ -60,6 +72,38 @@ export function leaderProgress(state) {
     .sort((one, other) => other.term - one.term)
     .at(0);
   return leader && state.progress.get(leader.name);
+}
+
+/**
+ * A column for each of the clients' last entries, and one for each run of internal entries between them.
+ * @param {Log[]} logs
+ * @returns {{indexes: number[], folds: Map<number, number>}} `folds` has the first index of a run by its last
+ */
+function foldColumns(logs) {
+  const last = Math.max(...logs.map(end));
+  /** @type {number[]} */
+  const indexes = [];
+  const folds = new Map();
+  for (let index = last; indexes.length - folds.size < KEY_COLUMNS; index--) {
+    const entries = logs.flatMap((log) => entryAt(log, index) ?? []);
+    if (entries.length === 0) break;
+    const isInternal = entries.every(({ kind, term }) => INTERNAL.has(kind) && term === entries[0].term);
+    if (!isInternal || !folds.has(indexes[0])) indexes.unshift(index);
+    if (isInternal) folds.set(indexes[0], index);
+  }
+  for (let index = last + 1; indexes.length - folds.size < KEY_COLUMNS; index++) indexes.push(index);
+  return { indexes, folds };
+}
+
+/**
+ * @param {Log[]} logs
+ * @param {boolean} isStage
+ * @returns {ReturnType<typeof foldColumns>}
+ */
+function listColumns(logs, isStage) {
+  const first = firstIndex(logs, isStage);
+  const indexes = Array.from({ length: isStage ? STAGE_COLUMNS : COLUMNS }, (_, column) => first + column);
+  return { indexes, folds: new Map() };
 }
 
 /**

@@ -4,7 +4,7 @@
 
 /** @import * as Events from "./events.js" */
 
-import { isSameCall, isWaiting } from "./exchanges.js";
+import { insertInOrder, isSameCall, isWaiting } from "./exchanges.js";
 
 const ENTRIES_KEPT = 64;
 const KEYS_KEPT = 50;
@@ -12,6 +12,7 @@ const SAMPLES_KEPT = 60;
 /** The milliseconds without a heartbeat after which a node reports its timer, and by which that has arrived. */
 const HEARTBEAT_OVERDUE = 130;
 const UNREPORTED_MILLIS = 200;
+const ORDERS_KEPT = 180;
 const HELD_KEPT = 200;
 const SENT_KEPT = 40;
 const ANNOUNCED = new Set(["commit", "election", "node", "fault", "members"]);
@@ -27,12 +28,14 @@ const ANNOUNCED = new Set(["commit", "election", "node", "fault", "members"]);
  * @property {Events.Fault[]} faults
  * @property {Events.Message[]} held the oldest first
  * @property {(Events.Message | Events.Call)[]} sent the messages delivered or dropped in slow motion, and the
- *   clients' requests and responses, in that order
+ *   clients' requests and responses, in causal order
  * @property {(Events.Rejection & {at: number})[]} rejections the oldest first
  * @property {Map<string, Events.Entry[]>} overwritten what each log has lost to a conflict
  * @property {string} alert the latest overwrite in this step
  * @property {Events.Moment[]} news the latest first
  * @property {(Events.Key | Events.Unlisted)[]} changes the latest first
+ * @property {Events.Leases} [leases]
+ * @property {Events.Order[]} orders the oldest first
  * @property {Events.Clock} clock
  * @property {string} caption
  * @property {Events.Lesson} [lesson]
@@ -62,6 +65,7 @@ export const NOTHING = {
   alert: "",
   news: [],
   changes: [],
+  orders: [],
   clock: { type: "clock", rate: 1, changeable: false },
   caption: "",
 };
@@ -97,6 +101,8 @@ export function fold(state, event) {
     case "message": return withMessage(state, event);
     case "key":
     case "unlisted": return { ...state, changes: [event, ...state.changes].slice(0, KEYS_KEPT) };
+    case "leases": return { ...state, leases: event };
+    case "order": return { ...state, orders: [...state.orders, event].slice(-ORDERS_KEPT) };
     case "clock": return withClock(state, event, event.at);
     case "caption": return { ...state, caption: event.text };
     case "lesson":
@@ -194,7 +200,7 @@ function withMessage(state, message) {
   }
   const isRoutine = rate === 1 || (rate > 0 && message.kind.startsWith("heartbeat"));
   if (isRoutine && state.held.every(isOther)) return state;
-  const sent = [...state.sent.filter(isOther), message].slice(-SENT_KEPT);
+  const sent = insertInOrder(state.sent.filter(isOther), message).slice(-SENT_KEPT);
   return { ...state, held: state.held.filter(isOther), sent };
 }
 
@@ -205,13 +211,13 @@ function withMessage(state, message) {
  * @returns {State}
  */
 function withCall(state, call) {
-  const sent = [...state.sent];
-  if (!sent.some((it) => isSameCall(it, call))) sent.push({ ...call, response: undefined, failed: false });
+  const request = { ...call, response: undefined, failed: false };
+  const sent = state.sent.some((it) => isSameCall(it, call)) ? state.sent : insertInOrder(state.sent, request);
   if (call.response === undefined) return { ...state, sent: sent.slice(-SENT_KEPT) };
   const text = `The client's ${call.request} at ${call.name} ${call.failed ? "fails:" : "returns"} ${call.response}`;
   /** @type {Events.Moment} */
   const moment = { type: "moment", topic: "client", text };
-  return { ...state, sent: [...sent, call].slice(-SENT_KEPT), news: [moment, ...state.news].slice(0, 2) };
+  return { ...state, sent: insertInOrder(sent, call).slice(-SENT_KEPT), news: [moment, ...state.news].slice(0, 2) };
 }
 
 /**
@@ -224,7 +230,7 @@ function withHealth(state, event) {
   if (event.condition !== "stopped") return next;
   for (const it of state.sent) {
     if (it.type === "call" && it.name === event.name && isWaiting(it, state)) {
-      next = withCall(next, { ...it, response: "connection lost", failed: true });
+      next = withCall(next, { ...it, response: "connection lost", failed: true, ended: undefined });
     }
   }
   return next;

@@ -11,6 +11,7 @@
  * @property {boolean} heard whether it answers
  * @property {Role} [role] only if it answers
  * @property {boolean} foreign whether it reports another cluster ID than most nodes
+ * @property {boolean} outside whether the cluster has no such member
  * @property {boolean} learner
  * @property {string} word its role, or why that is not known
  * @property {string} vote
@@ -41,10 +42,12 @@ function turtle(state, name) {
   const silent = member?.started === false ? "never started" : SILENT[condition];
   const cluster = state.clusters.get(name);
   const foreign = Boolean(heard && cluster && state.cluster && cluster !== state.cluster);
-  const problem = state.members.length > 0 && !member ? "not a member" : reason;
+  const outside = state.members.length > 0 && !member;
+  const problem = outside ? "not a member" : reason;
   return {
     name,
     foreign,
+    outside,
     condition,
     heard,
     role,

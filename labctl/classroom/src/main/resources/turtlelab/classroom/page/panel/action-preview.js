@@ -11,6 +11,8 @@ import { element, visibleLines } from "../../web/text.js";
  * @typedef {{command: string, ending: "done" | "refused" | "failed", said: string}} Outcome
  */
 
+const CONCEALED = { safe: true, sentence: "There is no preview before your prediction.", without: [] };
+
 /**
  * @param {string} verb
  * @param {...(string | number)} words
@@ -43,6 +45,7 @@ export class ActionPanel {
   #onPreview;
   #quiet;
   #onDone;
+  #conceals;
   /** Responses to earlier requests are not shown. */
   #turn = 0;
   /** @type {Element | null} */
@@ -51,10 +54,11 @@ export class ActionPanel {
   /**
    * @param {HTMLElement} box
    * @param {{onPreview?: (preview?: Preview) => void, quiet?: (verb: string) => boolean,
-   *   onDone?: () => void}} options
+   *   onDone?: () => void, conceals?: (action: Action) => boolean}} options
    *   a successful `quiet` action shows only its command, since the page shows the effect
    */
-  constructor(box, { onPreview = () => {}, quiet = () => false, onDone = () => {} } = {}) {
+  constructor(box, { onPreview = () => {}, quiet = () => false, onDone = () => {}, conceals = () => false } = {}) {
+    this.#conceals = conceals;
     this.#box = box;
     this.#onPreview = onPreview;
     this.#quiet = quiet;
@@ -71,7 +75,8 @@ export class ActionPanel {
     /** @type {Forecast | undefined} */
     const forecast = await this.#ask("/what-if", action, "Loading the preview…");
     if (!forecast) return;
-    const { safe, sentence, command, without } = forecast;
+    const isConcealed = forecast.command !== "" && this.#conceals(action);
+    const { safe, sentence, command, without } = { ...forecast, ...(isConcealed && CONCEALED) };
     if (!command) return this.#show("failed", sentence, "");
     const go = button("Do it", () => this.perform(action), { class: safe ? "main" : "danger" });
     this.#show(safe ? "forecast" : "unsafe", sentence, command, go, this.#cancel());
@@ -84,9 +89,8 @@ export class ActionPanel {
    * @param {string} [despite] the guard's refusal message, to force the action
    */
   async perform(action, despite) {
-    const meanwhile = action.verb === "lesson_undo" ? "Repeating your earlier moves on a new lab…" : "Running…";
     /** @type {Outcome | undefined} */
-    const outcome = await this.#ask("/do", { ...action, despite }, meanwhile);
+    const outcome = await this.#ask("/do", { ...action, despite }, "Running…");
     if (!outcome) return;
     const { ending, said, command } = outcome;
     if (ending === "refused") {
@@ -149,6 +153,6 @@ export class ActionPanel {
       ...(command ? [element("code", { title: "Equivalent command" }, command)] : []),
       ...buttons,
     );
-    if (hadFocus && this.#opener instanceof HTMLElement) this.#opener.focus();
+    if (hadFocus && (this.#opener instanceof HTMLElement || this.#opener instanceof SVGElement)) this.#opener.focus();
   }
 }

@@ -7,11 +7,13 @@
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
+import { isPredicting } from "../model/lesson-phase.js";
 import { NOTHING } from "../model/state.js";
 import { turtles } from "../model/turtles.js";
 import { button, createAction, ActionPanel } from "./action-preview.js";
 import { setUpClient } from "./client.js";
 import { FaultMenu } from "./fault-menu.js";
+import { NodeMenu } from "./node-menu.js";
 
 /** @type {[label: string, verb: string, fits: (turtle: Turtle) => boolean][]} */
 const ON_A_TURTLE = [
@@ -23,7 +25,8 @@ const ON_A_TURTLE = [
   ["Add latency", "slow", () => true],
   ["Time out now", "time_timeout", canCampaign],
   ["Make leader", "lead", canCampaign],
-  ["Remove", "remove", () => true],
+  ["Remove", "remove", ({ outside }) => !outside],
+  ["Rejoin", "replace", ({ outside }) => outside],
 ];
 
 /** @type {Record<string, string>} The group of controls by verb; all others inject a fault. */
@@ -33,6 +36,7 @@ const TOOLS = {
   time_timeout: "timeout",
   lead: "members",
   remove: "members",
+  replace: "members",
 };
 
 /** @param {Turtle} turtle */
@@ -42,6 +46,7 @@ function canCampaign({ role, learner }) {
 
 export class ActionBar {
   #menu = new FaultMenu((verb, ...words) => this.#propose(verb, ...words));
+  #nodeMenu = new NodeMenu();
   #changed = changes();
   #choiceChanged = changes();
   #exerciseChanged = changes();
@@ -62,6 +67,10 @@ export class ActionBar {
     this.#panel = new ActionPanel(byId("answer"), {
       onPreview: (preview) => (choice.preview = preview),
       quiet: (verb) => verb === "time_timeout",
+      conceals: ({ verb, words }) => {
+        const warnings = this.#latest.lesson?.controls?.guide?.warnings ?? {};
+        return isPredicting(this.#latest) && !(verb in warnings || `${verb} ${words.at(-1)}` in warnings);
+      },
     });
     this.#buttons = ON_A_TURTLE.map(([label, verb, fits]) => ({
       fits,
@@ -79,7 +88,7 @@ export class ActionBar {
       void (endsStep ? place.propose(action) : place.perform(action));
     });
     const made = this.#buttons.map((each) => each.made);
-    byId("deeds").append(...made.slice(0, 6), this.#menu.root, ...made.slice(6));
+    byId("deeds").append(...made, this.#menu.root);
     byId("add").onclick = () => this.#propose("add");
   }
 
@@ -90,16 +99,24 @@ export class ActionBar {
     if (this.#exerciseChanged(latest.lesson?.controls?.began, latest.incident?.began)) this.#panel.close();
     this.#latest = latest;
     if (this.#faultsChanged(faults)) this.#drawFaults(faults);
-    if (!this.#changed(lab, health, roles, members, choice.turtle)) return;
+    if (this.#changed(lab, health, roles, members, choice.turtle)) this.#drawChoice(choice);
+    this.#nodeMenu.draw();
+  }
+
+  /** @param {Choice} choice */
+  #drawChoice(choice) {
+    const latest = this.#latest;
     const all = turtles(latest);
     const chosen = all.find(({ name }) => name === choice.turtle) ?? all.at(0);
     choice.turtle = chosen?.name ?? "";
     byId("hands").classList.toggle("absent", !chosen);
-    write(byId("chosen"), choice.turtle);
+    for (const id of ["chosen", "deeds-title"]) write(byId(id), choice.turtle);
+    // A removed member cannot start on its data. In a lesson, a node may be outside because it has yet to join.
+    const isRemoved = chosen?.outside && !chosen.heard && latest.logs.has(chosen.name) && !latest.lesson?.name;
     for (const { fits, made } of this.#buttons) {
-      made.classList.toggle("absent", !chosen || !fits(chosen));
+      made.hidden = !chosen || !fits(chosen) || Boolean(isRemoved && made.dataset.verb !== "replace");
     }
-    const others = (lab?.nodes ?? []).filter((name) => name !== choice.turtle);
+    const others = (latest.lab?.nodes ?? []).filter((name) => name !== choice.turtle);
     if (this.#namesChanged(choice.turtle, ...others)) this.#menu.offer(choice.turtle, others);
     if (this.#choiceChanged(choice.turtle) && choice.preview) this.#panel.close();
   }
@@ -111,7 +128,7 @@ export class ActionBar {
       return button(label, () => this.#propose("heal", id), { class: "heal", title: words });
     });
     const all = button("Heal all", () => this.#propose("heal_all"), { class: "heal" });
-    byId("faults").replaceChildren(...each, ...(faults.length > 1 ? [all] : []));
+    byId("faults").replaceChildren(...(faults.length > 1 ? [all] : []), ...each);
   }
 
   /**
@@ -119,6 +136,7 @@ export class ActionBar {
    * @param {...(string | number)} words
    */
   #propose(verb, ...words) {
+    this.#nodeMenu.close();
     this.#playhead.goLive();
     void this.#panel.propose(createAction(verb, ...words));
   }

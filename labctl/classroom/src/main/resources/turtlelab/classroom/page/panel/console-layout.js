@@ -8,7 +8,7 @@ import { byId } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
 
 /** In percent of the window's height. The style sheet keeps the cluster's minimum beside that. */
-const HEIGHT = { least: 20, usual: 50, most: 80, step: 5 };
+const HEIGHT = { least: 20, usual: 40, most: 80, step: 5 };
 
 export class ConsoleLayout {
   #grip = byId("grip");

@@ -1,7 +1,7 @@
 // @ts-check
 // The lesson panel: its text, its question, and what is not met yet.
 
-/** @import { Lesson, Prediction } from "../model/events.js" */
+/** @import { Lesson, Move, Prediction } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
@@ -20,6 +20,7 @@ export class LessonPanel {
   #textChanged = changes();
   #question = new StepQuestion((text) => this.#panel.perform(createAction("lesson_answer", text)));
   #stepsChanged = changes();
+  #metChanged = changes();
   #step = 1;
   #commandCount = 0;
   #commands;
@@ -39,7 +40,7 @@ export class LessonPanel {
     for (const verb of ["check", "hint", "next"]) {
       byId(`lesson-${verb}`).onclick = () => this.#panel.perform(createAction(`lesson_${verb}`));
     }
-    byId("lesson-undo").onclick = () => this.#undo();
+    byId("lesson-undo").onclick = () => this.undo();
     byId("lesson-retry").onclick = () => this.#panel.propose(createAction("lesson_retry", this.#step));
     for (const verb of ["solve", "reset"]) {
       byId(`lesson-${verb}`).onclick = () => this.#panel.propose(createAction(`lesson_${verb}`));
@@ -63,6 +64,7 @@ export class LessonPanel {
       this.#commands.clear();
       if (!this.#panel.isWaiting) this.#panel.close();
       byId("reading").scrollTop = 0;
+      if (byId("verdict").contains(document.activeElement)) byId("reading").focus();
     }
     if (this.#textChanged(began, lesson.step, lesson.text, ...commands)) {
       drawStep(lesson);
@@ -72,15 +74,17 @@ export class LessonPanel {
     if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson);
     if (this.#hintsChanged(lesson.why, ...(lesson.hints ?? []))) drawHints(lesson);
     drawVerdict(lesson);
+    const departure = lesson.controls?.guide?.moves?.departure;
+    byId("lesson-return").onclick = () => this.undo(departure);
+    if (this.#metChanged(!lesson.unmet) && byId("lesson-answer").dataset.kind === "failed" && !lesson.unmet) {
+      this.#panel.close(); // it says that the step is not done
+    }
   }
 
-  /** A move of the participant's would spoil the repetition, so the controls rest meanwhile. */
-  async #undo() {
-    const controls = document.querySelectorAll("main, footer, #hands, #reading, #verdict");
-    if (byId("verdict").inert) return;
-    for (const it of controls) it.toggleAttribute("inert", true);
-    await this.#panel.perform(createAction("lesson_undo"));
-    for (const it of controls) it.toggleAttribute("inert", false);
+  /** @param {Move} [from] the first move to take back; by default the last command */
+  undo(from) {
+    if (this.#panel.isWaiting) return;
+    void this.#panel.perform(from ? createAction("lesson_undo_from", from.number) : createAction("lesson_undo"));
   }
 
   /** @param {Lesson} lesson */
@@ -161,15 +165,16 @@ function drawHints(lesson) {
 function drawVerdict(lesson) {
   const { unmet, step, steps } = lesson;
   const done = step === steps ? "✓ The lesson is done." : "✓ This step is done.";
-  const { wasChecked = true, deadEnd = false, settingUp = false, undo } = lesson.controls?.guide ?? {};
+  const { wasChecked = true, deadEnd = false, settingUp = false, undo, setup, moves } = lesson.controls?.guide ?? {};
   // Before the first check, what is missing could give the solution away.
   let missing = wasChecked || deadEnd
     ? [deadEnd ? "✕ " : "Not yet: ", ...inline(lesson, unmet)]
     : ["Press Check to see what is missing."];
-  if (settingUp) missing = ["Your lab is starting. If that has failed, press Retry."];
+  if (settingUp) missing = [setup ? "You can read on while your lab starts." : "The lab did not start. Press Retry."];
   const verdict = element("span", {}, ...(unmet ? missing : [done]));
   for (const code of verdict.querySelectorAll("code")) {
     const verb = /^labctl lesson (retry|undo)$/.exec(code.textContent ?? "")?.[1];
+    if (code.textContent?.startsWith("labctl lesson undo --from")) code.replaceWith("Go back");
     if (verb) code.replaceWith(byId(`lesson-${verb}`).textContent ?? "");
   }
   const isOpen = Boolean(unmet) && !settingUp;
@@ -177,7 +182,9 @@ function drawVerdict(lesson) {
   byId("lesson-next").classList.toggle("absent", settingUp);
   byId("lesson-check").classList.toggle("main", isOpen && !deadEnd);
   byId("lesson-retry").classList.toggle("main", deadEnd && !undo);
-  byId("lesson-undo").classList.toggle("main", deadEnd);
+  byId("lesson-undo").classList.toggle("main", deadEnd && !moves?.departure);
+  byId("lesson-return").hidden = !moves?.departure;
+  byId("lesson-retry").classList.toggle("absent", setup !== undefined);
   byId("lesson-undo").classList.toggle("absent", !undo || settingUp);
   byId("lesson-undo").title = `Take back: ${undo}`;
   byId("unmet").classList.toggle("dead-end", deadEnd);

@@ -1,5 +1,6 @@
 // @ts-check
-// Hides the controls that a lesson's step does not need, unless the learner asks for all.
+// Hides the controls that a lesson's step does not need, unless the learner asks for all. The graphs and the
+// history open on request.
 
 /** @import { State } from "../model/state.js" */
 /** @import { Scene } from "../scene.js" */
@@ -10,16 +11,21 @@ import { changes } from "../draw/primitives.js";
 export class Tools {
   #toggle = byId("all-tools");
   #changed = changes();
+  #graphsChanged = changes();
 
   constructor() {
-    this.#toggle.onclick = () => {
-      this.#toggle.ariaPressed = String(this.#toggle.ariaPressed !== "true");
-    };
+    for (const toggle of [this.#toggle, byId("graphs-toggle"), byId("history")]) {
+      toggle.onclick = () => (toggle.ariaPressed = String(toggle.ariaPressed !== "true"));
+    }
   }
 
   /** @param {Scene} scene */
-  draw({ journal, isStage }) {
+  draw({ journal, isStage, live }) {
     const needed = neededTools(journal.latest);
+    const needsGraphs = needed?.includes("graphs") === true;
+    if (this.#graphsChanged(needsGraphs)) byId("graphs-toggle").ariaPressed = String(needsGraphs);
+    byId("graphs").classList.toggle("unneeded", byId("graphs-toggle").ariaPressed !== "true");
+    document.body.classList.toggle("history", !live || byId("history").ariaPressed === "true");
     if (!this.#changed(needed?.join(), this.#toggle.ariaPressed, isStage)) return;
     document.body.classList.toggle("stage", isStage);
     this.#toggle.hidden = !needed;
