@@ -1,6 +1,9 @@
 package turtlelab.node.http.v2.wire;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.V2Result.Error;
@@ -51,8 +54,26 @@ public final class V2EventJson {
         node(node);
     }
 
-    /** Recursion ends because the tree's depth is bounded. */
-    private void node(Node node) {
+    /** A directory whose children are being written. */
+    private record OpenDirectory(Node node, Iterator<Node> rest) {}
+
+    /** Recursion through the deepest tree could overflow a thread's stack, and so cut the response short. */
+    private void node(Node root) {
+        var open = new ArrayDeque<OpenDirectory>();
+        enter(root, open);
+        while (!open.isEmpty()) {
+            var rest = open.getFirst().rest();
+            if (rest.hasNext()) {
+                json.element();
+                enter(rest.next(), open);
+            } else {
+                json.endArray();
+                leave(open.pop().node());
+            }
+        }
+    }
+
+    private void enter(Node node, Deque<OpenDirectory> open) {
         json.begin();
         if (!node.key().isEmpty()) {
             json.field("key", node.key());
@@ -68,20 +89,17 @@ public final class V2EventJson {
             json.field("expiration", GoTimeText.of(expiration));
             json.unlessZero("ttl", Math.ceilDiv(node.expiresAtMillis() - nowMillis, 1000L));
         }
-        children(node);
+        if (node.nodes() == null || node.nodes().isEmpty()) {
+            leave(node);
+        } else {
+            json.beginArray("nodes");
+            open.push(new OpenDirectory(node, node.nodes().iterator()));
+        }
+    }
+
+    private void leave(Node node) {
         json.unlessZero("modifiedIndex", node.modifiedIndex());
         json.unlessZero("createdIndex", node.createdIndex());
         json.end();
-    }
-
-    private void children(Node node) {
-        if (node.nodes() != null && !node.nodes().isEmpty()) {
-            json.beginArray("nodes");
-            for (var child : node.nodes()) {
-                json.element();
-                node(child);
-            }
-            json.endArray();
-        }
     }
 }

@@ -1,5 +1,7 @@
 package turtlelab.node.state.v2.tree;
 
+import java.util.ArrayDeque;
+import java.util.Iterator;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
@@ -16,17 +18,27 @@ final class V2TreeHash {
     static long of(Directory root, long index) {
         var hash = new V2TreeHash();
         hash.add(Bytes.utf8(Long.toString(index)));
-        hash.add(V2Path.ROOT, root);
+        hash.addTree(root);
         return hash.hash;
     }
 
-    private void add(String path, Directory directory) {
-        for (var child : directory.children()) {
-            var below = V2Path.child(path, child.name());
+    private record OpenDirectory(String path, Iterator<V2Children.Entry> rest) {}
+
+    private void addTree(Directory root) {
+        var open = new ArrayDeque<OpenDirectory>();
+        open.push(new OpenDirectory(V2Path.ROOT, root.children().iterator()));
+        while (!open.isEmpty()) {
+            var directory = open.getFirst();
+            if (!directory.rest().hasNext()) {
+                open.pop();
+                continue;
+            }
+            var child = directory.rest().next();
+            var below = V2Path.child(directory.path(), child.name());
             add(Bytes.utf8(below));
             add(V2NodeCodec.encode(child.node()));
             if (child.node() instanceof Directory inner) {
-                add(below, inner);
+                open.push(new OpenDirectory(below, inner.children().iterator()));
             }
         }
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Code;
+import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.V2Result.Error;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
@@ -74,5 +75,15 @@ class V2EventJsonTest {
 
     private static Event event(Node node, @Nullable Node previous) {
         return new Event(V2Action.GET, node, previous, false, 9);
+    }
+
+    @Test
+    void aListingNeedsNoStackForItsDepth() throws Exception {
+        var node = new V2Result.Node("/leaf", "deep", false, 0, null, 1, 1);
+        for (int depth = 0; depth < 50_000; depth++) {
+            node = new V2Result.Node("/d", null, true, 0, List.of(node), 1, 1);
+        }
+        var json = V2EventJson.write(new V2Result.Event(V2Action.GET, node, null, false, 1), Instant.EPOCH, null);
+        assertThat(json).containsOnlyOnce("deep").endsWith("],\"modifiedIndex\":1,\"createdIndex\":1}}\n");
     }
 }
