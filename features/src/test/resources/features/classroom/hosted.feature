@@ -61,7 +61,7 @@ Feature: A class from one link
     When the participant presses "Raise hand"
     Then the participant reads "Lower hand"
     When the participant types "labctl lesson start quorum --step 4"
-    Then the cluster is readable, and the command box is from 300 to 350 pixels high
+    Then the cluster is readable, and the command box is from 240 to 280 pixels high
     When the participant types "labctl lesson solve"
     And the participant presses "Next lesson"
     Then the participant reads "An election and a split vote"

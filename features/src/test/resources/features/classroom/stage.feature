@@ -56,6 +56,10 @@ Feature: Raft on the projector
     Then it starts
     And the page says "UNSAFE: the election restriction is turned off"
     And the page says "put order paid (waiting)"
+    When she delivers "AppendEntries from turtle1 to turtle3"
+    And she delivers "AppendEntries accepted from turtle3"
+    And she goes back to before "AppendEntries from turtle1 to turtle3"
+    Then the page says "put order paid (waiting)"
     When she delivers "AppendEntries from turtle1 to turtle2"
     And she delivers "AppendEntries accepted from turtle2"
     Then the stage announces "turtle1 commits “order”"

@@ -66,6 +66,7 @@ Feature: The live view of a cluster
       And she presses "Accept"
       Then it starts
       And the incident panel says "100 points"
+      And the incident panel says "Orders: the last took"
       And the page says "2 separate clusters"
       And the page does not say "is removed"
       When she presses "Hint" and confirms
@@ -89,6 +90,7 @@ Feature: The live view of a cluster
       And she presses "Preview" and confirms
       Then 4 links are shown as cut
       When she puts "greeting" = "hello" at the leader
+      And she presses "Graphs"
       Then the graphs show fsync time, leader changes and database size
       And she sees without scrolling: the task, the answer, the logs, the graphs, the latest event
       And no label covers another turtle
@@ -141,6 +143,7 @@ Feature: The live view of a cluster
       And the old leader is shown to know no leader
       When she puts "greeting" = "hello again" at the leader
       Then the latest keys show "greeting hello again"
+      And no label covers another turtle
       And the page is pictured as "partition"
       When she presses "Heal" and confirms
       Then 0 links are shown as cut
@@ -219,4 +222,5 @@ Feature: The live view of a cluster
       And the page shows 4 healthy turtles, one of which leads
       When she has "Add a turtle" done
       Then the page shows 5 healthy turtles, one of which leads
+      And "Rejoin" makes it "healthy"
       And the browser has reported nothing and asked no other host

@@ -54,6 +54,7 @@ public final class FollowerSteps {
     @When("she cuts it from one other turtle")
     public void cutsALink() {
         page().await("the cut is done", () -> {
+            page().openMenu();
             var last = By.cssSelector("#deeds option:last-child");
             page().driver().findElement(last).click();
             return page().confirm();

@@ -110,7 +110,7 @@ public final class HostedClassSteps {
     @When("the participant types the commands of step {int}")
     public void typesStep(int step) {
         page.awaitText("#lesson", "Step " + step + " of");
-        page.await("it is set up", () -> !page.text("#reading").contains("Setting up"));
+        page.await("it is set up", () -> page.count(".setting-up") == 0);
         page.text("#lesson .command > code").lines().forEach(this::types);
     }
 

@@ -29,6 +29,7 @@ public final class LessonSteps {
     @Then("it starts")
     public void starts() {
         assertSucceeds("#course-answer");
+        page().await("it is set up", () -> page().count(".setting-up") == 0);
     }
 
     /** Uses neither the keyboard nor Solve, and skips no step. */
@@ -40,7 +41,7 @@ public final class LessonSteps {
         int steps = page().count("#steps button");
         for (int step = 1; step <= steps; step++) {
             theLessonSays("Step " + step + " of");
-            page().await("it is set up", () -> !page().text("#reading").contains("Setting up"));
+            page().await("it is set up", () -> page().count(".setting-up") == 0);
             completeStep();
             if (step < steps) {
                 page().press("Next");

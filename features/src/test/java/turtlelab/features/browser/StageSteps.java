@@ -85,6 +85,14 @@ public final class StageSteps {
                 .isTrue();
     }
 
+    @When("she goes back to before {string}")
+    public void undoesFrom(String message) {
+        page().click("#arrows li[title^='%s'] .undo".formatted(message), 0);
+        assertThat(page().isDone("#lesson-answer"))
+                .as(() -> page().text("#lesson-answer"))
+                .isTrue();
+    }
+
     @When("she exports the run, and opens the file with networking off")
     public void opensTheReplay() throws IOException, InterruptedException {
         var file = Path.of("target", "replay.html").toAbsolutePath();

@@ -59,6 +59,15 @@ public final class UsabilitySteps {
               .map(([other]) => `${one} and ${other}`));
             """;
 
+    private static final String CROSSINGS = """
+        const points = [...document.querySelectorAll(".link line")].flatMap((line) => Array.from({ length: 41 },
+          (_, i) => line.getPointAtLength((line.getTotalLength() * i) / 40).matrixTransform(line.getScreenCTM())));
+        return [...document.querySelectorAll(".label text")].filter((label) => {
+          const { left, right, top, bottom } = label.getBoundingClientRect();
+          return points.some(({ x, y }) => left < x && x < right && top < y && y < bottom);
+        }).map((label) => label.textContent);
+        """;
+
     @When("the window has {int} by {int} pixels")
     public void resizes(int width, int height) {
         page().resize(width, height);
@@ -83,6 +92,9 @@ public final class UsabilitySteps {
     @Then("no label covers another turtle")
     public void nothingOverlaps() {
         assertThat(page().driver().executeScript(OVERLAPS)).isEqualTo(List.of());
+        assertThat(page().driver().executeScript(CROSSINGS))
+                .as("labels on links")
+                .isEqualTo(List.of());
     }
 
     @Then("axe-core finds nothing serious")

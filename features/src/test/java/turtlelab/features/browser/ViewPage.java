@@ -89,8 +89,23 @@ record ViewPage(RemoteWebDriver driver) {
     }
 
     void choose(String turtle) {
+        closeMenu();
         driver.findElement(By.cssSelector("[data-name='" + turtle + "'] .term")).click();
         awaitText("#chosen", turtle);
+    }
+
+    /** Opens the actions of the chosen turtle. */
+    void openMenu() {
+        if (count("#deeds:popover-open") == 0) {
+            choose(text("#chosen"));
+            await("its menu", () -> count("#deeds:popover-open") == 1);
+        }
+    }
+
+    private void closeMenu() {
+        if (count("#deeds:popover-open") > 0) {
+            driver.findElement(By.tagName("h1")).click();
+        }
     }
 
     /** Waits until a button is enabled and presses it. The label may omit what follows a colon. */
@@ -114,6 +129,11 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** For use within {@link #await}, which retries if there is no such button. */
     void pressNow(String label) {
+        if (all("#deeds button", "it.textContent").contains(label)) {
+            openMenu();
+        } else {
+            closeMenu();
+        }
         var path = "//button[(. = '%s' or starts-with(., '%s:')) and not(@aria-disabled = 'true')]";
         driver.findElements(By.xpath(path.replace("%s", label))).stream()
                 .filter(WebElement::isDisplayed)
@@ -124,7 +144,7 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** Waits until this element shows an action's result; returns whether it succeeded. */
     boolean isDone(String place) {
-        await("an answer", () -> count(place + "[data-kind=waiting]") == 0);
+        await("an answer", () -> count(".setting-up, " + place + "[data-kind=waiting]") == 0);
         // The lesson clears its answer when the action has led to another step.
         return count(place + ":is([data-kind=done], #lesson-answer[data-kind=''])") == 1;
     }

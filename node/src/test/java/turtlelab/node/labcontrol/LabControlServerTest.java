@@ -23,6 +23,7 @@ import turtlelab.common.labcontrol.ChallengeData;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.raft.RaftRules;
@@ -130,5 +131,14 @@ class LabControlServerTest {
         Files.createDirectory(data.resolve("member"));
 
         assertThatThrownBy(() -> new ChallengeData(data).mark()).hasMessageContaining("holds data");
+    }
+
+    @Test
+    void anOrdinaryNodeRefusesAReset() throws Exception {
+        var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
+        lab.listen(NO_INSPECTOR, new ChangeSignal());
+        assertThatThrownBy(() -> new LabSocket(data).send(ResetRequest.LINE))
+                .hasMessageContaining("only the lab of a lesson");
+        assertThat(lab.reset().isRequested()).isFalse();
     }
 }

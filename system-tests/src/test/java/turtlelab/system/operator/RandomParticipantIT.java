@@ -45,7 +45,7 @@ class RandomParticipantIT {
             throws Exception {
         var random = new SplittableRandom(seed + name.hashCode());
         try (var terminal = new OperatedLab(folder, "turtled")) {
-            try {
+            try (var stage = new StageObserver(folder)) {
                 var player = new LessonPlayer(terminal, folder, name);
                 var steps =
                         lesson.steps().stream().filter(it -> !it.repeatsMoves()).toList();
@@ -60,6 +60,7 @@ class RandomParticipantIT {
                         player.run("lesson next");
                     }
                 }
+                stage.assertNoOkPrecedesItsMajority();
             } catch (AssertionError | RuntimeException e) {
                 terminal.labctl("time");
                 throw new AssertionError(e + "\n" + terminal.transcript(), e);

@@ -39,8 +39,11 @@ public final class StepTools {
             tools.add("graphs");
         }
         if (lesson.uses("time")) {
+            boolean hasMoves = !tools.isEmpty();
             tools.add("stage");
-            if (!step.repeatsMoves() && LessonMarkdown.commands(step.text()).isEmpty()) {
+            if (hasMoves
+                    && !step.repeatsMoves()
+                    && LessonMarkdown.commands(step.text()).isEmpty()) {
                 tools.addAll(RAFT_MOVES);
             }
             if (tools.contains("messages")) {

@@ -54,7 +54,7 @@
  * @typedef {{id: string, left: number, granted: number, keys: string[]}} Lease
  * @typedef {{type: "leases", leases: Lease[], locks: {name: string, queue: string[]}[]}} Leases
  * @typedef {{type: "order", acknowledged: number, millis: number}} Order
- * @typedef {{name: string, title: string, track: string, minutes: number}} CourseItem
+ * @typedef {{name: string, title: string, track: string, minutes: number, pack?: string}} CourseItem
  * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
  *   finished: string[]}} Course
  * @typedef {{name: string, state: "open" | "repaired" | "given-up", headline: string, text: string,

@@ -66,7 +66,7 @@ export class ActionBar {
     this.#playhead = playhead;
     this.#panel = new ActionPanel(byId("answer"), {
       onPreview: (preview) => (choice.preview = preview),
-      quiet: (verb) => verb === "time_timeout",
+      quiet: (verb) => ["time_timeout", "start", "add", "replace"].includes(verb),
       conceals: ({ verb, words }) => {
         const warnings = this.#latest.lesson?.controls?.guide?.warnings ?? {};
         return isPredicting(this.#latest) && !(verb in warnings || `${verb} ${words.at(-1)}` in warnings);
@@ -116,6 +116,7 @@ export class ActionBar {
     for (const { fits, made } of this.#buttons) {
       made.hidden = !chosen || !fits(chosen) || Boolean(isRemoved && made.dataset.verb !== "replace");
     }
+    this.#menu.root.hidden = Boolean(isRemoved);
     const others = (latest.lab?.nodes ?? []).filter((name) => name !== choice.turtle);
     if (this.#namesChanged(choice.turtle, ...others)) this.#menu.offer(choice.turtle, others);
     if (this.#choiceChanged(choice.turtle) && choice.preview) this.#panel.close();

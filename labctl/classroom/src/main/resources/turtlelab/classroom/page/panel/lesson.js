@@ -6,6 +6,7 @@
 /** @import { Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
+import { isPredicting } from "../model/lesson-phase.js";
 import { button, createAction, ActionPanel } from "./action-preview.js";
 import { StepCommands } from "./commands.js";
 import { blocks, inline } from "./prose.js";
@@ -16,7 +17,6 @@ export class LessonPanel {
   #changed = changes();
   #stepChanged = changes();
   #questionChanged = changes();
-  #hintsChanged = changes();
   #textChanged = changes();
   #question = new StepQuestion((text) => this.#panel.perform(createAction("lesson_answer", text)));
   #stepsChanged = changes();
@@ -66,13 +66,15 @@ export class LessonPanel {
       byId("reading").scrollTop = 0;
       if (byId("verdict").contains(document.activeElement)) byId("reading").focus();
     }
-    if (this.#textChanged(began, lesson.step, lesson.text, ...commands)) {
+    if (this.#textChanged(began, lesson.step, lesson.text, ...commands, lesson.why, ...(lesson.hints ?? []))) {
       drawStep(lesson);
+      drawHints(lesson);
       this.#commands.attach(byId("reading"), commands);
+      byId("hints").lastElementChild?.scrollIntoView({ block: "nearest" });
     }
     this.#question.draw(lesson, lab?.nodes ?? []);
     if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson);
-    if (this.#hintsChanged(lesson.why, ...(lesson.hints ?? []))) drawHints(lesson);
+    document.body.classList.toggle("predicting", isPredicting(journal.latest));
     drawVerdict(lesson);
     const departure = lesson.controls?.guide?.moves?.departure;
     byId("lesson-return").onclick = () => this.undo(departure);
@@ -158,7 +160,6 @@ function drawHints(lesson) {
   const all = hints.map((hint, i) => aside(`Hint ${i + 1}`, hint));
   if (why) all.push(aside("Why", why));
   byId("hints").replaceChildren(...all);
-  all.at(-1)?.scrollIntoView({ block: "nearest" });
 }
 
 /** @param {Lesson} lesson */

@@ -9,7 +9,8 @@ import { byId, element, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
 
 /**
- * @typedef {{time: string, kind: string, name: string, command: string, current: boolean}} AgendaItem
+ * @typedef {{time: string, kind: string, name: string, title?: string, command: string,
+ *   current: boolean}} AgendaItem
  * @typedef {{seat: number, name: string, handRaised: boolean, agenda: AgendaItem[]}} Overview
  */
 
@@ -81,10 +82,11 @@ export class SeatPanel {
 }
 
 /**
- * @param {{kind: string, name: string}} item
+ * @param {{kind: string, name: string, title?: string}} item
  * @param {CourseItem[]} lessons
  */
-function titleOf({ kind, name }, lessons) {
+function titleOf({ kind, name, title }, lessons) {
+  if (kind === "talk") return `Talk: ${name}`;
   if (kind === "break") return `Break, ${name}`;
-  return kind === "incident" ? "An incident" : (lessons.find((it) => it.name === name)?.title ?? name);
+  return kind === "incident" ? "An incident" : title || (lessons.find((it) => it.name === name)?.title ?? name);
 }
