@@ -75,24 +75,44 @@ class FullClassIT {
         }
     }
 
-    @Test @Timeout(value = 40, unit = TimeUnit.MINUTES)
-void everySeatChangesItsLessonAtOnce() throws Exception {
-var client = HttpClient.newHttpClient();
-try (var host = new ClassHost(folder, SERVE + TestNetwork.allocate().address(1)); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-var all = new ArrayList<ClassParticipant>();
-for (int seat = 1; seat <= SEATS; seat++) { all.add(join(client, host, seat)); }
-for (var command : List.of("start replication", "start read-index", "retry")) {
-var meter = new CpuMeter(host.listProcesses());
-long began = Clock.SYSTEM.nanos();
-var changes = all.stream().map(it -> threads.submit(() -> it.type("labctl lesson " + command))).toList();
-for (var change : changes) { assertThat(change.get()).contains("Done?").doesNotContain("Exit code"); }
-double seconds = Clock.SYSTEM.since(began).toMillis() / 1000.0;
-System.out.printf("lesson %s: the last of %d seats waits %.0f s; CPU of a seat's existing processes: %.1f s%n", command, SEATS, seconds, meter.cores() * seconds / SEATS); }
-} finally { client.shutdownNow(); } }
+    @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void everySeatChangesItsLessonAtOnce() throws Exception {
+        var client = HttpClient.newHttpClient();
+        try (var host = new ClassHost(folder, SERVE + TestNetwork.allocate().address(1));
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var all = new ArrayList<ClassParticipant>();
+            for (int seat = 1; seat <= SEATS; seat++) {
+                all.add(join(client, host, seat));
+            }
+            for (var command : List.of("start replication", "start read-index", "retry")) {
+                var meter = new CpuMeter(host.listProcesses());
+                long began = Clock.SYSTEM.nanos();
+                var changes = all.stream()
+                        .map(it -> threads.submit(() -> it.type("labctl lesson " + command)))
+                        .toList();
+                for (var change : changes) {
+                    assertThat(change.get()).contains("Done?").doesNotContain("Exit code");
+                }
+                double seconds = Clock.SYSTEM.since(began).toMillis() / 1000.0;
+                System.out.printf(
+                        "lesson %s: the last of %d seats waits %.0f s; CPU of a seat's existing processes: %.1f s%n",
+                        command, SEATS, seconds, meter.cores() * seconds / SEATS);
+            }
+        } finally {
+            client.shutdownNow();
+        }
+    }
 
-private static ClassParticipant join(HttpClient client, ClassHost host, int seat) throws Exception { var participant = new ClassParticipant(client, host.link()); assertThat(participant.join(host.link(), "P" + seat)).contains("token"); var _ = participant.watch(); participant.stayPresent(); return participant; }
+    private static ClassParticipant join(HttpClient client, ClassHost host, int seat) throws Exception {
+        var participant = new ClassParticipant(client, host.link());
+        assertThat(participant.join(host.link(), "P" + seat)).contains("token");
+        var _ = participant.watch();
+        participant.stayPresent();
+        return participant;
+    }
 
-private static void play(ClassParticipant it, String network) throws Exception {
+    private static void play(ClassParticipant it, String network) throws Exception {
         it.type("labctl lesson start first-cluster");
         it.type("labctl start turtle1");
         assertThat(it.type("labctl ctl put greeting hello")).contains("Error: ");

@@ -113,7 +113,8 @@ class LabResetIT {
                         "fault add clock-offset turtle1 +1h",
                         "fault add disk-slow turtle1 1ms")
                 .forEach(terminal::succeed);
-        assertThat(observe()).isNotEqualTo(fresh); terminal.succeed("time manual");
+        assertThat(observe()).isNotEqualTo(fresh);
+        terminal.succeed("time manual");
         var log = folder.resolve(".lab/turtle1/turtle1.log");
         assertThat(log).content().contains(" DEBUG ", "faults set by the lab");
 

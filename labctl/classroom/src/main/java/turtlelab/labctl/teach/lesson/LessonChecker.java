@@ -126,13 +126,13 @@ public final class LessonChecker {
         if (!feedback.endsWith(StepHistory.DEAD_END) || describeLastMove().isEmpty()) {
             return feedback;
         }
+        var departure = MoveHistory.read(folder).findDeparture(step);
+        if (departure.isEmpty()) {
+            return feedback + " `labctl lesson undo` takes back only your last move.";
+        }
+        var offer = " `labctl lesson undo --from %d` returns to before “%s”, where it could still be finished.";
         return feedback
-                + MoveHistory.read(folder)
-                        .findDeparture(step)
-                        .map(it ->
-                                " `labctl lesson undo --from %d` returns to before “%s”, where it could still be finished."
-                                        .formatted(it.number(), it.text()))
-                        .orElse(" `labctl lesson undo` takes back only your last move.");
+                + offer.formatted(departure.get().number(), departure.get().text());
     }
 
     /** The step as it can be read while its lab is set up; empty while another lesson's files are still stored. */

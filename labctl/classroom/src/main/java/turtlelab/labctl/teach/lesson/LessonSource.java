@@ -156,7 +156,9 @@ public final class LessonSource implements LabEventSource {
                 isReady ? Optional.of(guideMoves(session)) : Optional.empty());
         return new LabEvent.StepControls(
                 session.progress().began(),
-                progress.hasBegun() || setup.isPresent() ? session.commands().stream().map(paths).toList() : List.of(),
+                progress.hasBegun() || setup.isPresent()
+                        ? session.commands().stream().map(paths).toList()
+                        : List.of(),
                 question.map(LiveQuestion::ask),
                 question.map(LiveQuestion::choices).orElse(List.of()),
                 session.lesson().uses("incident"),

@@ -30,19 +30,27 @@ class LessonSourceTest {
         assertThat(event.controls().orElseThrow().commands()).isEmpty();
     }
 
+    @Test
+    void anUndoShowsItsOwnStepWhileItPassesThroughEarlierOnes(@TempDir Path directory) throws Exception {
+        var folder = new LabFolder(directory.resolve(".lab"));
+        var store = new ProgressStore(folder);
+        var first = LessonProgress.begin("backup", 15, 3, 0);
+        store.begin(
+                LessonCatalog.at(Path.of("../lessons")).find("backup").orElseThrow(),
+                Optional.empty(),
+                new LessonTarget(EngineChoice.TURTLED, false),
+                first);
 
-@Test void anUndoShowsItsOwnStepWhileItPassesThroughEarlierOnes(@TempDir Path directory) throws Exception {
-var folder = new LabFolder(directory.resolve(".lab"));
-var store = new ProgressStore(folder);
-var first = LessonProgress.begin("backup", 15, 3, 0);
-store.begin(LessonCatalog.at(Path.of("../lessons")).find("backup").orElseThrow(), Optional.empty(), new LessonTarget(EngineChoice.TURTLED, false), first);
+        try (var _ = store.setup().begin(first.before(2).begunAt(1))) {
+            store.setup().begin(first).close();
+            store.setup().showProgress("Repeating");
+            var event = (LabEvent.Lesson)
+                    new LessonSource(folder, Optional::empty).poll().orElseThrow();
 
-try (var _ = store.setup().begin(first.before(2).begunAt(1))) {
-store.setup().begin(first).close();
-store.setup().showProgress("Repeating");
-var event = (LabEvent.Lesson) new LessonSource(folder, Optional::empty).poll().orElseThrow();
-
-assertThat(event.step()).isEqualTo(2);
-assertThat(event.controls().orElseThrow().guide().orElseThrow().setup()).contains("Repeating"); }
-assertThat(store.setup().read()).isEmpty(); }
+            assertThat(event.step()).isEqualTo(2);
+            assertThat(event.controls().orElseThrow().guide().orElseThrow().setup())
+                    .contains("Repeating");
+        }
+        assertThat(store.setup().read()).isEmpty();
+    }
 }

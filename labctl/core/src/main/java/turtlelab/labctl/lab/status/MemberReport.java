@@ -58,7 +58,7 @@ public record MemberReport(
             return Optional.empty();
         }
         var state = member.started()
-                ? "is %s, and is no node of this lab".formatted(health)
+                ? "is %s, and is not a node of this lab".formatted(health)
                 : "was added, but has never started";
         return Optional.of("member %s at %s %s%s"
                 .formatted(member.hex(), urls, state, isVoter() ? "; it counts toward the quorum" : ""));

@@ -20,7 +20,7 @@ public enum NodeHealth {
     STOPPED,
     /** It has not been fully provisioned. */
     UNPROVISIONED,
-    /** It was added as a member, has never run, and is no node of the lab. */
+    /** It was added as a member, has never run, and is not a node of the lab. */
     UNSTARTED;
 
     @Override

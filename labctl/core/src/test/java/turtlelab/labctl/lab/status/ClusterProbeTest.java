@@ -79,7 +79,7 @@ class ClusterProbeTest extends FakeLabFixture {
         assertThat(LabMembership.require(lab, node(1)).runningVoters(nodes(1))).containsExactly("turtle1", "a3");
 
         driver.isolated.add("turtle3");
-        assertThat(diagnosis()).contains("is unhealthy, and is no node of this lab");
+        assertThat(diagnosis()).contains("is unhealthy, and is not a node of this lab");
         kill(3);
         assertThat(diagnosis()).contains("is unreachable", "`labctl ctl member remove a3`");
         assertThat(LabMembership.require(lab, node(1)).runningVoters(nodes(1))).containsExactly("turtle1");
