@@ -29,7 +29,12 @@ public record AttemptRecord(
     }
 
     public int changes() {
-        return (int) steps.stream().filter(IncidentStep::changes).count();
+        return (int) steps.stream().filter(this::counts).count();
+    }
+
+    /** Whether one of its steps counts toward par. */
+    boolean counts(IncidentStep step) {
+        return step.changes() && !step.repeatsHeal(steps.subList(0, steps.indexOf(step)));
     }
 
     /** Whole seconds without an acknowledged write, from this millisecond on. */

@@ -66,6 +66,15 @@ public record IncidentStep(
         return MUTATING.matcher(line).matches();
     }
 
+    /** Whether one of the earlier steps has healed the same fault, and none has injected a fault since. */
+    boolean repeatsHeal(List<IncidentStep> earlier) {
+        var line = line();
+        return line.startsWith("fault heal")
+                && earlier.reversed().stream()
+                        .takeWhile(it -> !it.line().matches("(?s)fault (add|script).*"))
+                        .anyMatch(it -> it.exit == 0 && it.line().equals(line));
+    }
+
     /** Whether it overrides a guard. */
     public boolean forces() {
         return changes() && words.stream().anyMatch(it -> it.matches("(--|.*[:=])force(-.*|=true)?"));

@@ -43,14 +43,14 @@ public record IncidentTimeline(AttemptRecord history) {
                 : List.of(begins, new Entry(outage.to(), "Writes are back after %d s.".formatted(seconds)));
     }
 
-    private static Entry of(IncidentStep step, boolean isFirstSymptom) {
+    private Entry of(IncidentStep step, boolean isFirstSymptom) {
         if (!step.servedBy().isEmpty()) {
             return new Entry(
                     step.at(), "%s, served by %s [step]".formatted(step.words().getLast(), step.servedBy()));
         }
         var typed = Printable.line(String.join(" ", step.words()));
         var shown = typed.length() > MAX_COMMAND_LENGTH ? typed.substring(0, MAX_COMMAND_LENGTH) + "…" : typed;
-        var mark = step.changes() ? " [step]" : isFirstSymptom ? " [first sign]" : "";
+        var mark = history.counts(step) ? " [step]" : isFirstSymptom ? " [first sign]" : "";
         return new Entry(step.at(), (typed.startsWith("curl ") ? "" : "labctl ") + shown + mark);
     }
 

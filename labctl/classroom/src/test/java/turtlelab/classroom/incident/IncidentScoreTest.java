@@ -64,4 +64,21 @@ class IncidentScoreTest {
         var solved = ATTEMPT.hinted(0).with(IncidentAttempt.Kind.SOLUTION, "", 0);
         assertThat(points(solved, List.of(), List.of())).isZero();
     }
+
+    @Test
+    void healingAFaultAgainIsFreeButAnotherGuessIsNot() {
+        assertThat(countChanges("fault heal loss turtle1", "status", "fault heal loss turtle1"))
+                .isOne();
+        assertThat(countChanges("fault heal loss turtle1", "fault heal loss turtle2"))
+                .isEqualTo(2);
+        assertThat(countChanges("fault heal --all", "fault add isolate turtle1", "fault heal --all"))
+                .isEqualTo(3);
+    }
+
+    private static int countChanges(String... lines) {
+        var steps = IntStream.range(0, lines.length)
+                .mapToObj(it -> IncidentFixtures.step(it, lines[it]))
+                .toList();
+        return IncidentFixtures.repaired(ATTEMPT, List.of(), steps).changes();
+    }
 }
