@@ -169,4 +169,13 @@ class CommandBoxIT {
         grep.accept("a");
         assertThatThrownBy(() -> grep.accept("a")).hasMessageContaining("simpler pattern");
     }
+
+    @Test
+    void theNameOfANodeStandsForItsEndpoint() {
+        var url = "http://" + host + ":2379";
+
+        assertThat(type("etcdctl --endpoints turtle1 get turtle1")).endsWith(url + " / get / turtle1");
+        assertThat(type("labctl ctl get a --endpoints=turtle1,turtle1")).endsWith("=" + url + "," + url);
+        assertThat(type("etcdctl --endpoints turtle7 get a")).contains("not an address of your lab");
+    }
 }

@@ -76,7 +76,9 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
         var tools = tools();
 
         var scope = tools.scope();
-        var allowed = new AllowList(CommandProfile.SEAT, scope).check(run.args(), run.input(), variables);
+        var lab = workspace.find();
+        var typed = lab.map(it -> EndpointNames.resolve(run.args(), it)).orElse(run.args());
+        var allowed = new AllowList(CommandProfile.SEAT, scope).check(typed, run.input(), variables);
         var command = allowed.command();
         if (command.name().equals("labctl lesson next") && !command.flags().containsKey("help")) {
             var planned = tools.findLessonAtEnd().flatMap(gate::findNextOnAgenda);
@@ -87,7 +89,6 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
             }
         }
         var args = allowed.args();
-        var lab = workspace.find();
         checkLab(command, lab);
         if (run.command().equals("kubectl")) {
             return runReal(command, args, run.input(), out);
