@@ -12,6 +12,7 @@ import org.commonmark.node.BlockQuote;
 import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
+import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.ListBlock;
 import org.commonmark.node.ListItem;
@@ -60,6 +61,17 @@ public final class LessonMarkdown {
             return lines(fence).stream().flatMap(it -> it.command().stream());
         }
         return Stream.concat(command(node).stream(), children(node).stream().flatMap(LessonMarkdown::commands));
+    }
+
+    /** Returns the addresses of the images, which neither the page nor a terminal shows. */
+    public static List<String> images(String markdown) {
+        return images(parse(markdown)).toList();
+    }
+
+    private static Stream<String> images(Node node) {
+        return node instanceof Image image
+                ? Stream.of(image.getDestination())
+                : children(node).stream().flatMap(LessonMarkdown::images);
     }
 
     /** Returns the command of a list item that is exactly one code span. */

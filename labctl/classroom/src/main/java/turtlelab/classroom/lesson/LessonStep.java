@@ -36,7 +36,9 @@ public record LessonStep(
         /** A plausible attempt that must not pass. */
         WRONG("wrong"),
         /** Reverts the wrong attempt. */
-        UNDO("undo");
+        UNDO("undo"),
+        /** An attempt that misses one part of the goal. The step begins again after it, so it needs no undo. */
+        NEAR_MISS("near-miss");
 
         private final String spelling;
 

@@ -11,7 +11,8 @@ import turtlelab.labctl.teach.lesson.LessonController;
 @Command(
         name = "run",
         header = "Run one of the commands in this step's text.",
-        description = "Without a number it lists them. Exits with 4 if the command fails.",
+        description = "Without a number it lists them, with those of the hints that you have asked for."
+                + " Exits with 4 if the command fails.",
         footer = {"%nExamples:", "  labctl lesson run", "  labctl lesson run 2"})
 final class LessonRunCommand extends BaseLessonCommand {
     @Parameters(arity = "0..1", paramLabel = "N", description = "The command's number, from 1.")

@@ -11,12 +11,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.command.LessonCommands;
+import turtlelab.labctl.teach.command.LessonTextLinter;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
 import turtlelab.labctl.teach.lesson.LessonVerifier;
 
@@ -24,8 +26,10 @@ import turtlelab.labctl.teach.lesson.LessonVerifier;
 @Command(
         name = "test",
         header = "Test lessons: each step fails before its solution, and passes after it.",
-        description = "Runs each lesson with its solutions,"
+        description = "Runs each lesson with its near misses and solutions,"
                 + " resets it, and runs it with each step's wrong attempt and alternative."
+                + " It warns of commands in the text that are invalid or get no Run button;"
+                + " a built-in lesson fails for those."
                 + " A lesson that cannot run here is skipped with the reason. It uses a temporary folder,"
                 + " so your progress is kept; if a lab is running, use --seat. Exits with 7 when a lesson fails.",
         footer = {"%nExamples:", "  labctl lesson test", "  labctl lesson test quorum ./my-lesson --verbose --seat 9"})
@@ -40,7 +44,7 @@ final class LessonTestCommand extends BaseLessonCommand {
     private boolean verbose;
 
     /** A lesson, and the arguments that start it. */
-    private record Candidate(Lesson lesson, List<String> args) {}
+    private record Candidate(RawLesson files, Lesson lesson, List<String> args, boolean isBuiltIn) {}
 
     @Override
     boolean choosesTarget() {
@@ -57,7 +61,7 @@ final class LessonTestCommand extends BaseLessonCommand {
         var candidates =
                 named.stream().flatMap(this::candidates).filter(this::canRun).toList();
         for (var candidate : candidates) {
-            failed += passes(candidate) ? 0 : 1;
+            failed += checkText(candidate) && passes(candidate) ? 0 : 1;
         }
         if (candidates.size() > 1) {
             printer().line("%d of %d lessons passed.".formatted(candidates.size() - failed, candidates.size()));
@@ -78,10 +82,23 @@ final class LessonTestCommand extends BaseLessonCommand {
             catalog.sources().forEach(LessonCommands::validate);
         }
         return origin.isEmpty()
-                ? catalog.find(source).stream().map(it -> new Candidate(it.parse(), List.of(it.name())))
+                ? catalog.find(source).stream().map(it -> new Candidate(it, it.parse(), List.of(it.name()), true))
                 : catalog.sources().stream()
-                        .map(it ->
-                                new Candidate(it.parse(), List.of(origin.get().toString(), it.folder())));
+                        .map(it -> new Candidate(
+                                it, it.parse(), List.of(origin.get().toString(), it.folder()), false));
+    }
+
+    /** Prints the problems of the text, and returns whether to go on. A trainer may show a mistake on purpose. */
+    private boolean checkText(Candidate candidate) {
+        var name = candidate.lesson().name();
+        var problems = LessonTextLinter.findProblems(candidate.files());
+        if (candidate.isBuiltIn() && !problems.isEmpty()) {
+            printer().line("FAILED " + name);
+            problems.forEach(it -> printer().line("  " + it));
+            return false;
+        }
+        problems.forEach(it -> context().showProgress("warning: %s, %s".formatted(name, it)));
+        return true;
     }
 
     private boolean passes(Candidate candidate) throws IOException, InterruptedException {

@@ -26,10 +26,19 @@ public final class LessonLineParser {
     /** Parses a command in a step's text; empty if a lesson may not run it. */
     public static Optional<LessonLine> ofText(String text, CommandCheck commands) {
         try {
-            return Optional.of(parse(text, false, "", commands));
+            return Optional.of(parseText(text, commands));
         } catch (RefusedLineException _) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Parses a command in a step's text.
+     *
+     * @throws RefusedLineException if a lesson may not run it
+     */
+    public static LessonLine parseText(String text, CommandCheck commands) {
+        return parse(text, false, "", commands);
     }
 
     static List<LessonLine> all(LessonYaml yaml) {

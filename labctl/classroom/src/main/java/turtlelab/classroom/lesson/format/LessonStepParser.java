@@ -23,6 +23,7 @@ final class LessonStepParser {
             "alternative",
             "wrong",
             "undo",
+            "near-miss",
             "repeat-moves");
 
     private LessonStepParser() {}

@@ -34,6 +34,28 @@ public final class LessonCommands {
         return IN_TEXT.computeIfAbsent(text, it -> LessonLineParser.ofText(it, LessonCommands::check));
     }
 
+    /** Returns why a command in a step's text would get no Run button, or would be rejected by its program. */
+    static Optional<String> findProblem(String text) {
+        try {
+            var _ = LessonLineParser.parseText(text, LessonCommands::checkWithSyntax);
+            return Optional.empty();
+        } catch (CommandSyntaxException e) {
+            return Optional.of("is invalid: " + e.getMessage());
+        } catch (RefusedLineException e) {
+            return Optional.of("gets no Run button: " + e.getMessage());
+        }
+    }
+
+    /** The parser reads each placeholder as 1, which is valid as a number, an ID and a text. */
+    private static boolean checkWithSyntax(List<String> args) {
+        boolean isEndless = check(args);
+        var sample = args.stream()
+                .map(it -> it.replaceAll("\\{[a-z][a-z0-9.-]*}", "1"))
+                .toList();
+        var _ = ParsedCommand.parse(sample, Map.of());
+        return isEndless;
+    }
+
     private static boolean check(List<String> args) {
         try {
             var command = LIST.check(args, "", Map.of()).command();

@@ -42,7 +42,7 @@ public record LessonSession(
         return placeholders.expand(isRecorded ? step().recorded().orElse(step().text()) : step().text());
     }
 
-    /** The commands in the text that a lesson may run, as they appear there. */
+    /** The commands in the text and the revealed hints that a lesson may run, as they appear there. */
     public List<String> commands() {
         return runnable().map(placeholders::expand).toList();
     }
@@ -53,7 +53,12 @@ public record LessonSession(
     }
 
     private Stream<String> runnable() {
-        return LessonMarkdown.commands(isRecorded ? "" : step().text()).stream()
+        if (isRecorded) {
+            return Stream.empty();
+        }
+        var revealed = step().hints().stream().limit(progress.here().hints());
+        return Stream.concat(Stream.of(step().text()), revealed)
+                .flatMap(it -> LessonMarkdown.commands(it).stream())
                 .filter(it -> LessonCommands.ofText(it).isPresent());
     }
 

@@ -12,7 +12,7 @@ import turtlelab.common.base.Json;
 
 /**
  * A verifier that walks through a lesson with the {@code labctl lesson} commands, first with each
- * step's solution, then with its wrong attempt and its alternative.
+ * step's near miss and solution, then with its wrong attempt and its alternative.
  *
  * @param labctl runs a command in a directory without a lab
  * @param output receives what a participant would see
@@ -60,6 +60,10 @@ public record LessonVerifier(
             advanceTo(number);
             var name = lesson.step(number).name();
             if (isRed("step '%s'".formatted(name))) {
+                if (has(lesson.step(number), Variant.NEAR_MISS)) {
+                    var _ = requireRejection(name, Variant.NEAR_MISS);
+                    retry(name);
+                }
                 solve(name, Variant.SOLVE);
             } else {
                 stage.accept(name + " is skipped: there is no etcd on the PATH");
@@ -79,26 +83,35 @@ public record LessonVerifier(
             return;
         }
         if (has(step, Variant.WRONG)) {
-            run(step.name(), Variant.WRONG);
-            var result = check();
-            if (result.exit() != RED) {
-                throw new DefectException("'%s' accepts its wrong attempt".formatted(step.name()));
-            }
-            var feedback = Json.read(result.output());
-            stage.accept(step.name()
-                    + " rejects its wrong attempt: "
-                    + feedback.at("/unmet/0").asText());
+            boolean isDeadEnd = requireRejection(step.name(), Variant.WRONG);
             // In a challenge any move may spoil the goal.
-            if (feedback.path("deadEnd").asBoolean()
-                    || lesson.startOf(number).ruleOff().isPresent()) {
-                expect("the step cannot be retried", "retry", List.of());
-                var _ = isRed("after a retry, step '%s'".formatted(step.name()));
+            if (isDeadEnd || lesson.startOf(number).ruleOff().isPresent()) {
+                retry(step.name());
             } else if (has(step, Variant.UNDO)) {
                 run(step.name(), Variant.UNDO);
                 var _ = isRed("after its undo, step '%s'".formatted(step.name()));
             }
         }
         solve(step.name(), has(step, Variant.ALTERNATIVE) ? Variant.ALTERNATIVE : Variant.SOLVE);
+    }
+
+    /** Plays an attempt that must not pass, and returns whether it has led to a dead end. */
+    private boolean requireRejection(String name, Variant variant) throws DefectException {
+        var what = variant == Variant.WRONG ? "wrong attempt" : "near miss";
+        run(name, variant);
+        var result = check();
+        if (result.exit() != RED) {
+            throw new DefectException("'%s' accepts its %s".formatted(name, what));
+        }
+        var feedback = Json.read(result.output());
+        stage.accept("%s rejects its %s: %s"
+                .formatted(name, what, feedback.at("/unmet/0").asText()));
+        return feedback.path("deadEnd").asBoolean();
+    }
+
+    private void retry(String name) throws DefectException {
+        expect("the step cannot be retried", "retry", List.of());
+        var _ = isRed("after a retry, step '%s'".formatted(name));
     }
 
     private static boolean has(LessonStep step, Variant variant) {

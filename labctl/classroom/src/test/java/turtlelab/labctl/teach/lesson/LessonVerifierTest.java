@@ -5,14 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.format.RawLesson;
 
 class LessonVerifierTest {
-    private final Lesson lesson =
-            BuiltInLessons.fromClassPath("lessons").find("locks").orElseThrow().parse();
+    private static final String RULES = """
+            title: Locks
+            goal: You can.
+            minutes: 5
+            steps:
+              - { name: take, %1$s, undo: [labctl start], %2$s }
+              - { name: asleep, %1$s }
+              - { name: fence, %1$s }
+            why: Because.
+            """;
+    private static final String STEP = "check: [{ now: { running: 0 }, else: Stop. }], solve: [labctl stop],"
+            + " alternative: [labctl down], wrong: [labctl status]";
+
+    private String moreOfFirstStep = "";
     private final List<String> verbs = new ArrayList<>();
 
     /** Verifies a lesson whose checks exit with these codes, in order. */
@@ -22,6 +35,12 @@ class LessonVerifierTest {
             verbs.add(words.contains("solve") ? words.getLast().replace("--variant=", "") : words.get(1));
             return new LessonHost.CommandResult(words.contains("check") ? codes.remove() : 0, "{}");
         };
+        var files = Map.of(
+                RawLesson.RULES,
+                RULES.formatted(STEP, moreOfFirstStep),
+                RawLesson.TEXT,
+                "# take\nA\n# asleep\nB\n# fence\nC\n");
+        var lesson = new RawLesson("locks", "locks", files).parse();
         return new LessonVerifier(labctl, _ -> {}, _ -> {}).findDefect(lesson, List.of("locks"));
     }
 
@@ -59,5 +78,20 @@ class LessonVerifierTest {
     @Test
     void aResetThatLeavesTheStepGreenIsFound() {
         assertThat(findDefect(7, 0, 7, 0, 7, 0, 0).orElseThrow()).startsWith("after a reset");
+    }
+
+    @Test
+    void anAcceptedNearMissIsFound() {
+        moreOfFirstStep = "near-miss: [labctl stop turtle1]";
+
+        assertThat(findDefect(7, 0)).contains("'take' accepts its near miss");
+    }
+
+    @Test
+    void theStepBeginsAgainAfterItsNearMiss() {
+        moreOfFirstStep = "near-miss: [labctl stop turtle1]";
+
+        assertThat(findDefect(7, 7, 7, 7)).isPresent();
+        assertThat(verbs).containsSubsequence("near-miss", "check", "retry", "check", "solve");
     }
 }
