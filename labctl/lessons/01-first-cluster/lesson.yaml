@@ -83,6 +83,10 @@ steps:
     wrong:
       - etcdctl --endpoints {turtle1} put greeting hello
       - etcdctl --endpoints {turtle1} get greeting
+    near-miss:
+      # The read comes before the write.
+      - labctl ctl --endpoints {turtle3} get greeting
+      - labctl ctl --endpoints {turtle1} put greeting hello
   - name: overnight
     predict:
       ask: All three stop, and start again. Is greeting still there?

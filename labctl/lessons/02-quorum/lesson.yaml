@@ -84,19 +84,30 @@ steps:
         committed write. Raft elects only a member that has them all.
     check:
       - now: { healthy: at least 3 }
-        else: Fewer than three turtles are healthy. Start a stopped one.
-      - once: { request: write, result: ok }
-        else: The cluster is back. Confirm it with a write.
+        else: Too few turtles are healthy. Start a stopped one.
+      - once: { request: write, result: ok, running: at most 3 }
+        else: No write has succeeded while only a bare majority ran.
     hints:
       - "`labctl status` shows which ones are stopped."
+      - |
+        These commands reach the goal:
+
+        * `labctl start turtle2`
+        * `labctl ctl put greeting back`
     solve:
       - labctl start turtle2
+      - until: { healthy: 3 }
       - labctl ctl put greeting back
     alternative:
       - labctl start turtle3
       - etcdctl --endpoints {turtle3} put greeting back
     wrong:
       - fails: etcdctl --endpoints {turtle4} --command-timeout 1s put greeting back
+    near-miss:
+      # One turtle more than needed.
+      - labctl start turtle1 turtle2
+      - until: { healthy: 4 }
+      - labctl ctl put greeting back
 why: >-
   A quorum is more than half of the members, whether they run or not. Three members tolerate one
   failure, five tolerate two. Four tolerate only one, so clusters have odd sizes.

@@ -1,4 +1,4 @@
-title: The hole between one and two
+title: From one member to two
 goal: You can grow a cluster without downtime.
 track: Cluster formation
 needs: [local]
@@ -81,6 +81,10 @@ steps:
       - etcdctl --endpoints {turtle3} get one --print-value-only
     wrong:
       - etcdctl --endpoints {turtle2} get one
+    near-miss:
+      # The read goes to an old member.
+      - labctl add turtle3
+      - labctl ctl --endpoints {turtle2} get one
 why: >-
   A membership change alters the quorum immediately. Add one member at a time, as a learner first, and
   end with an odd number. `labctl compare add` compares both methods.

@@ -1,4 +1,4 @@
-title: Two clusters under one name
+title: Bootstrap from DNS
 goal: You can bootstrap a cluster from DNS in the right order, and tell when that went wrong.
 track: Cluster formation
 needs: [turtled, local]

@@ -31,7 +31,7 @@ steps:
       - labctl start turtle1
       - etcdctl --endpoints {turtle1} member list
     wrong: [labctl start turtle2]
-  - name: too-late
+  - name: fourth
     predict:
       ask: turtle4 starts with the same URL. What becomes of it?
       answers: [it is the fourth member, it bootstraps a second cluster, it exits with an error]

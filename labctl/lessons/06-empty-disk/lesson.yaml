@@ -62,14 +62,22 @@ steps:
       ask: Will turtle3 have its old member ID afterwards?
       answers: ["yes", "no"]
       right: "no"
-      because: The old member is removed permanently. Raft identifies members by ID, so the new one inherits no votes or log entries.
+      because: >-
+        The old member is removed permanently. Raft identifies members by ID, so the new one inherits no votes or log
+        entries.
     check:
       - now: { node: turtle3, is: new }
         else: turtle3 is still listed under its old ID. Replace it.
       - now: { voters: 3, healthy: 3 }
         else: There are not three healthy voters yet.
     hints:
-      - "`labctl replace turtle3`"
+      - "`labctl replace` takes the name of the node."
+      - |
+        These commands reach the goal:
+
+        * `labctl ctl member list`
+        * `labctl replace turtle3`
+        * `labctl ctl member list`
     solve:
       - labctl ctl member list
       - labctl replace turtle3
@@ -79,6 +87,9 @@ steps:
       - labctl replace turtle3
     wrong:
       - etcdctl --endpoints {turtle1} member update {turtle3.id} --peer-urls {turtle3.peer}
+    near-miss:
+      # The old member is gone, but no new one has joined.
+      - labctl ctl --endpoints {turtle1} member remove {turtle3.id}
 why: >-
   A member's identity is in its data directory, not in its name or address. Keep that directory on a
   persistent volume. If it is lost, remove the old member first, then add a new one.

@@ -43,15 +43,20 @@ steps:
         Now every majority has a slow disk in it. A write waits for the leader and the fastest majority.
         The first two slow disks only used up the margin.
     check:
-      - now: { slow-disks: 3, write-ms: at least 450 }
-        else: Three disks should be half a second slower.
+      - now: { slow-disks: 3, write-ms: at least 450, node: turtle1, is: not slow }
+        else: Three disks should be half a second slower, but not that of turtle1.
       - once: { request: write, result: ok, slow-disks: 3 }
         else: Time a write while three disks are slow.
     hints:
-      - "`labctl fault add disk-slow turtle3 500ms`"
+      - The fault is the same as in the last step, at another follower.
+      - |
+        These commands reach the goal:
+
+        * `labctl fault add disk-slow turtle3 500ms`
+        * `time labctl ctl --endpoints {turtle1} put greeting slowly`
     solve:
       - labctl fault add disk-slow turtle3 500ms
-      - labctl ctl --endpoints {turtle1} put greeting slowly
+      - time labctl ctl --endpoints {turtle1} put greeting slowly
     alternative:
       - labctl fault add disk-slow turtle2 600ms
       - etcdctl --endpoints {turtle1} put greeting slowly
@@ -59,6 +64,10 @@ steps:
       - labctl fault add delay turtle3 100ms
       - etcdctl --endpoints {turtle1} put greeting slowly
     undo: [labctl fault heal delay turtle3]
+    near-miss:
+      # The third slow disk is the leader's.
+      - labctl fault add disk-slow turtle1 500ms
+      - labctl ctl --endpoints {turtle1} put greeting slowly
   - name: one-spare
     predict:
       ask: You have one new disk. Which of the three slow ones must you replace?
@@ -66,30 +75,41 @@ steps:
       right: any of them
       because: The last one only made the trouble visible. Any third fast disk makes a fast majority again.
     check:
-      - now: { slow-disks: at most 2, write-ms: at most 400 }
-        else: Writes are still slow. Heal one of the faults.
-      - once: { request: write, result: ok, slow-disks: at most 2 }
+      - now: { slow-disks: 2 }
+        else: You have one new disk, so exactly two should remain slow.
+      - now: { write-ms: at most 400 }
+        else: Writes are still slow. If your machine is busy, check again.
+      - once: { request: write, result: ok, slow-disks: 2 }
         else: Time a write again.
     hints:
-      - "`labctl fault heal 1` heals the oldest fault."
+      - "`labctl fault list` numbers the faults, and `labctl fault heal` takes such a number."
+      - |
+        These commands reach the goal:
+
+        * `labctl fault heal disk-slow turtle5`
+        * `time labctl ctl --endpoints {turtle1} put greeting quickly`
     solve:
-      - labctl fault heal 1
-      - labctl ctl --endpoints {turtle1} put greeting quickly
+      - labctl fault heal disk-slow turtle5
+      - time labctl ctl --endpoints {turtle1} put greeting quickly
     alternative:
       - labctl fault heal disk-slow turtle2
       - etcdctl --endpoints {turtle1} put greeting quickly
     wrong:
       - etcdctl --endpoints {turtle3} put greeting elsewhere
+    near-miss:
+      # All three disks are replaced.
+      - labctl fault heal --all
+      - labctl ctl --endpoints {turtle1} put greeting quickly
   - name: the-leader
     predict:
-      ask: Only the leader's disk is half a second slower. Does it lose leadership?
+      ask: Only the leader's disk is half a second slower. Does it stay the leader?
       answers: ["yes", "no"]
-      right: "no"
+      right: "yes"
       because: >-
-        But every write takes that long: the leader applies an entry, and responds, only after its own fsync.
-        Half a second is less than the election timeout, 1 s, so no follower times out. A longer fsync
-        does cost the leadership, and is a common cause of elections in production: etcd sends no
-        heartbeats while it waits for the disk, and turtled steps down. Below that, use `move-leader`.
+        But every write takes that long: the leader applies an entry, and responds, only after its own fsync. Half a
+        second is less than the election timeout, 1 s, so no follower times out. A longer fsync does cost the
+        leadership, and is a common cause of elections in production: etcd sends no heartbeats while it waits for the
+        disk, and turtled steps down. Below that, use `move-leader`.
     check:
       - once: { request: write, result: ok, node: turtle1, is: slow, slow-disks: 1 }
         else: Time a write while the disk of turtle1 is the only slow one.
@@ -111,5 +131,6 @@ steps:
       - labctl fault add disk-slow turtle1 100ms
       - etcdctl --endpoints {turtle1} put greeting patiently
 why: >-
-  A majority hides slow followers as it hides dead ones, until there is one too many. It does not hide a
-  slow leader. So monitor the fsync latency of each member, not only the latency that clients see.
+  A majority hides slow followers as it hides dead ones, until there is one too many. In etcd and turtled it does not
+  hide a slow leader, although Raft would let a leader commit before its own write is on disk. So monitor the fsync
+  latency of each member, not only the latency that clients see.

@@ -13,7 +13,7 @@ start:
     - labctl ctl --endpoints {turtle1} put last acknowledged
     - labctl fault add wipe turtle1,turtle2 --force
 steps:
-  - name: stuck
+  - name: remove
     predict:
       ask: Can you remove the two lost members, so that turtle3 is a majority again?
       answers: ["yes", "no"]
@@ -67,7 +67,12 @@ steps:
       - now: { key: before, value: safe }
         else: The key before is gone. `labctl lesson retry` begins again.
     hints:
-      - "`labctl replace turtle1`, then `labctl replace turtle2`"
+      - "`labctl replace` lets one node join with an empty disk."
+      - |
+        These commands reach the goal:
+
+        * `labctl replace turtle1`
+        * `labctl replace turtle2`
     solve:
       - labctl replace turtle1
       - labctl replace turtle2
@@ -78,6 +83,9 @@ steps:
       - etcdctl --endpoints {turtle3} member add turtle1 --learner --peer-urls {turtle1.peer}
     undo:
       - etcdctl --endpoints {turtle3} member remove {turtle1.id}
+    near-miss:
+      # Two voters still tolerate no failure.
+      - labctl replace turtle1
 why: >-
   `--force-new-cluster` bypasses the quorum, and with it Raft's guarantee that committed writes are
   durable. Use it only when the others are lost permanently, on the survivor with the newest data, and

@@ -8,7 +8,7 @@ learn:
   liar: { ran: check, said: "that got revision ... * line ... * line {}," }
 start: { nodes: 3 }
 steps:
-  - name: kept
+  - name: partition
     predict:
       ask: During the partition some requests time out. Does that violate a guarantee?
       answers: ["yes", "no"]

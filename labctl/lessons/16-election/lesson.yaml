@@ -16,12 +16,14 @@ start:
 steps:
   - name: time-out
     predict:
-      ask: Does a node increase its term as soon as its timer expires?
+      ask: >-
+        Like etcd, these nodes add a pre-vote to Raft: a node first asks whether the others would vote for it. Does it
+        increase its term for that pre-vote?
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        It first runs a pre-vote: it asks whether a majority would vote for it, which changes no term. etcd does
-        so by default since 3.5. etcd 3.4, by default, and the Raft paper increase the term at once.
+        A pre-vote changes no term, so a node that cannot win disturbs nobody. etcd uses it by default since 3.5.
+        Without pre-vote, as in the Raft paper, a node increases its term as soon as its timer expires.
     check:
       - never: { time: running }
         else: Time was resumed.
@@ -32,7 +34,7 @@ steps:
       - once: { node: turtle3, role: pre-candidate }
         else: The election timer of turtle3 has not expired.
     hints:
-      - "`labctl time` shows the roles and the held messages at any moment."
+      - The stage shows the roles and the held messages. In a terminal, `labctl time` prints them.
     solve:
       - labctl time timeout turtle2 turtle3
     alternative:
@@ -42,7 +44,7 @@ steps:
       - labctl time timeout turtle2
     undo:
       - labctl time drop --all
-  - name: candidates
+  - name: pre-votes
     predict:
       ask: Can both nodes win their pre-vote?
       answers: ["yes", "no"]
@@ -71,12 +73,12 @@ steps:
       - labctl time deliver --kind pre-vote-granted,vote,vote-granted --until-idle
   - name: split
     predict:
-      ask: Who wins this term?
-      answers: [the first to ask, both, nobody]
-      right: nobody
+      ask: Each candidate has granted the other a pre-vote. What does that oblige it to do?
+      answers: [to vote for the other, to vote for whoever asked first, nothing]
+      right: nothing
       because: >-
-        A node has one vote per term, which it writes to disk before it responds. Each has used it for itself.
-        This is a split vote, and the term ends without a leader.
+        A node has one vote per term, which it writes to disk before it responds. Each has used it for itself. This is a
+        split vote, and the term ends without a leader.
     question:
       ask: Who has the vote of turtle3 in this term?
       choices: [turtle1, turtle2, turtle3]
@@ -88,7 +90,7 @@ steps:
       - now: { held: not vote }
         else: A vote request is still held.
       - once: { answered: turtle3 }
-        else: Look up the vote of turtle3 in `labctl time`.
+        else: Look at the vote of turtle3, or at its reason for refusing turtle2.
     hints:
       - A candidate casts its own vote before it asks for others.
     solve:
@@ -115,7 +117,7 @@ steps:
       - now: { leader: any }
         else: No node has a majority of votes. Let one of them time out, and deliver its messages.
       - once: { answered: "{leader.name}" }
-        else: Look up the leader in `labctl time`.
+        else: Name the node whose role is leader.
     hints:
       - If both time out together, the vote can split again.
     solve:

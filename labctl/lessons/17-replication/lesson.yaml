@@ -15,9 +15,9 @@ start:
 steps:
   - name: append
     predict:
-      ask: The leader writes the entry to its disk. Does the client get OK then?
-      answers: ["yes", "no"]
-      right: "no"
+      ask: When does the client get its OK?
+      answers: [when the entry is on the leader's disk, when a majority has stored it, when all have stored it]
+      right: when a majority has stored it
       because: One copy can be lost with its node. The client waits until a majority has the entry on disk.
     check:
       - never: { time: running }
@@ -76,7 +76,11 @@ steps:
       - now: { entry: color, replicas: at least 2 }
         else: No follower has the entry.
     hints:
-      - If you dropped the appends, `labctl time next` makes the leader try again.
+      - Deliver the append to turtle2. If you dropped the appends, `labctl time next` makes the leader try again.
+      - |
+        This command reaches the goal:
+
+        * `labctl time deliver --kind append --to turtle2`
     solve:
       - labctl time deliver --kind append --to turtle2
     alternative:
@@ -84,11 +88,14 @@ steps:
     wrong:
       - labctl time next
       - labctl time deliver --kind heartbeat --all
+    near-miss:
+      # The append is sent, but lost.
+      - labctl time drop --kind append --to turtle2
   - name: commit
     predict:
-      ask: Does the client have to wait for the third node?
+      ask: Can the client get its OK before the third node has the entry?
       answers: ["yes", "no"]
-      right: "no"
+      right: "yes"
       because: The leader and one follower are a majority. The leader commits, applies the entry and responds.
     check:
       - never: { time: running }
@@ -99,25 +106,39 @@ steps:
         else: The leader has not received an acknowledgement.
     hints:
       - More copies do not help while the leader does not know of them.
+      - |
+        This command reaches the goal:
+
+        * `labctl time deliver --kind append-accepted`
     solve:
       - labctl time deliver --kind append-accepted
     alternative:
       - labctl time deliver --to turtle1 --all
     wrong:
       - labctl time deliver --kind append --all
+    near-miss:
+      # All three have the entry, but the leader does not learn that.
+      - labctl time deliver --kind append --all
+      - labctl time drop --all
   - name: followers
     predict:
-      ask: turtle2 has the entry on disk. Does the first, serializable read find the key?
+      ask: turtle2 has the entry on disk. Does a serializable read there find the key now?
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        A node applies only entries that it knows to be committed. So a serializable read can miss an
-        acknowledged write.
+        A node applies only entries that it knows to be committed. So a serializable read can miss an acknowledged
+        write.
     check:
       - now: { entry: color, committed: 3 }
         else: Not every node knows that the entry is committed.
     hints:
-      - If you dropped a message, `labctl time normal` lets the leader send it again.
+      - Deliver the remaining messages. If you dropped one, `labctl time normal` lets the leader send it again.
+      - |
+        These commands reach the goal:
+
+        * `labctl ctl --endpoints {turtle2} get color --consistency=s`
+        * `labctl time deliver --until-idle`
+        * `labctl ctl --endpoints {turtle2} get color --consistency=s`
     solve:
       - labctl ctl --endpoints {turtle2} get color --consistency=s
       - labctl time deliver --until-idle
@@ -128,6 +149,9 @@ steps:
       - etcdctl --endpoints {turtle2} --command-timeout 10m get color --consistency=s
     wrong:
       - labctl time drop --all
+    near-miss:
+      # turtle3 is left out.
+      - labctl time deliver --among turtle1,turtle2 --until-idle
 why: >-
   A write takes one round trip to the fastest majority, including its disk syncs. A slow minority of followers
   does not delay it.

@@ -30,7 +30,7 @@ steps:
       - once: { answered: turtle3 }
         else: Look for `order` in both logs.
     hints:
-      - The last column shows the end of each log.
+      - Look at the last entry of each log.
     solve:
       - labctl time
       - answer: turtle3
@@ -39,7 +39,7 @@ steps:
       - answer: turtle3
     wrong:
       - answer: turtle2
-  - name: refused
+  - name: request
     predict:
       ask: turtle2 does not know that its last entry is committed. Does it support turtle3?
       answers: ["yes", "no"]
@@ -53,19 +53,30 @@ steps:
       - never: { leader: any }
         else: A leader was elected before turtle3 had asked.
       - once: { node: turtle2, held: pre-vote-refused }
-        else: No response of turtle2 was seen. Let turtle3 time out, and deliver only its pre-vote.
+        else: No response of turtle2 was seen. Let both followers time out, and deliver only the pre-vote of turtle3.
     hints:
-      - Leave the response held, so that you can read it.
+      - Let both timers expire, and deliver only the pre-vote of turtle3.
+      - |
+        These commands reach the goal:
+
+        * `labctl time timeout turtle2 turtle3`
+        * `labctl time deliver --from turtle3 --to turtle2 --kind pre-vote`
     solve:
-      - labctl time timeout turtle3
-      - labctl time deliver --kind pre-vote
+      - labctl time timeout turtle2 turtle3
+      - labctl time deliver --from turtle3 --to turtle2 --kind pre-vote
     alternative:
+      - labctl time timeout turtle2
+      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --to turtle2 --all
     wrong:
       - labctl time timeout turtle3
       - labctl time drop --all
-  - name: elected
+    near-miss:
+      # turtle2 still trusts turtle1, and does not respond.
+      - labctl time timeout turtle3
+      - labctl time deliver --kind pre-vote
+  - name: election
     predict:
       ask: Can a node with an incomplete log vote?
       answers: ["yes", "no"]
@@ -78,6 +89,11 @@ steps:
         else: turtle2 has not been elected.
     hints:
       - turtle3 cannot win, but it can vote.
+      - |
+        These commands reach the goal:
+
+        * `labctl time timeout turtle2`
+        * `labctl time deliver --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle`
     solve:
       - labctl time timeout turtle2
       - labctl time deliver --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle
@@ -85,14 +101,24 @@ steps:
       - labctl time timeout turtle3 turtle2
       - labctl time deliver --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle
     wrong:
+      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
+    near-miss:
+      # turtle2 wins only the pre-vote.
+      - labctl time timeout turtle2
+      - labctl time deliver --kind pre-vote,pre-vote-granted --until-idle
   - name: survives
     check:
       - now: { node: turtle3, entry: order, committed: 1 }
         else: turtle3 has not committed the entry yet.
     hints:
       - The first append is refused, so it takes more than one round.
+      - |
+        These commands reach the goal:
+
+        * `labctl time deliver --until-idle`
+        * `labctl ctl --endpoints {turtle3} get order --consistency=s`
     solve:
       - labctl time deliver --until-idle
       - labctl ctl --endpoints {turtle3} get order --consistency=s
@@ -101,6 +127,9 @@ steps:
       - etcdctl --endpoints {turtle3} --command-timeout 10m get order
     wrong:
       - labctl time deliver --all
+    near-miss:
+      # turtle3 stores the entry, but does not learn of the commit.
+      - labctl time deliver --kind append,append-refused --until-idle
 why: >-
   A committed entry is on a majority, and a candidate needs the votes of a majority. At least one node is in
   both, and refuses a log that is less up to date. This is why a member that lost its disk must not vote again

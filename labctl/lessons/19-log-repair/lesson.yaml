@@ -1,7 +1,7 @@
 title: A deposed leader and its log
 track: Raft step by step
 needs: [turtled]
-goal: You can explain how a stale leader steps down, and how its conflicting entries are replaced.
+goal: You can explain what becomes of a stale leader, and of the entries that only it has.
 minutes: 10
 after: election-restriction
 start:
@@ -48,7 +48,7 @@ steps:
       - answer: "{leader.name}"
     wrong:
       - answer: turtle1
-  - name: step-down
+  - name: late-append
     predict:
       ask: What does turtle2 do with the late append?
       answers: [it stores the entry, it responds with its higher term]
@@ -64,7 +64,14 @@ steps:
       - now: { node: turtle1, role: follower }
         else: turtle1 has not seen a higher term yet.
     hints:
-      - turtle1 learns nothing until a message reaches it.
+      - >-
+        turtle1 learns nothing until a message reaches it. turtled responds with a `heartbeat-answer`, and etcd with an
+        append response; only the term in it matters.
+      - |
+        These commands reach the goal:
+
+        * `labctl time deliver --from turtle1 --to turtle2`
+        * `labctl time deliver --from turtle2 --to turtle1`
     solve:
       - labctl time deliver --from turtle1 --to turtle2
       - labctl time deliver --from turtle2 --to turtle1
@@ -73,7 +80,10 @@ steps:
     wrong:
       - labctl time deliver --from turtle1 --to turtle3
       - labctl time drop --kind heartbeat-answer
-  - name: mismatch
+    near-miss:
+      # The response is still held.
+      - labctl time deliver --from turtle1 --to turtle2
+  - name: next-index
     predict:
       ask: turtle1 has an entry at prevLogIndex. Does it accept the append?
       answers: ["yes", "no"]
@@ -95,13 +105,12 @@ steps:
       - now: { held: not append-refused }
         else: The leader has not received the response.
       - once: { answered: "{turtle1.last-index}" }
-        else: Look up nextIndex in `labctl time`.
+        else: Look up the leader's nextIndex for turtle1.
     hints:
-      - The line below the logs shows nextIndex/matchIndex for each follower.
+      - The leader has a nextIndex and a matchIndex for each follower. In a terminal, `labctl time` prints them.
     solve:
-      - labctl time
       - labctl time deliver --from turtle3 --kind append
-      - labctl time deliver --kind append-refused
+      - labctl time deliver --from turtle1 --to turtle3 --all
       - answer: "{turtle1.last-index}"
     alternative:
       - labctl time deliver --to turtle1 --all
@@ -109,7 +118,7 @@ steps:
       - answer: "{turtle1.last-index}"
     wrong:
       - answer: "{turtle3.last-index}"
-  - name: overwrite
+  - name: repair
     predict:
       ask: What happens to the entry of turtle1?
       answers: [it moves to the end of the log, it is deleted, the leader adopts it]
@@ -122,6 +131,10 @@ steps:
         else: turtle1 still has its conflicting entry.
     hints:
       - If you dropped the append, `labctl time next` makes the leader send it again.
+      - |
+        This command reaches the goal:
+
+        * `labctl time deliver --to turtle1 --kind append`
     solve:
       - labctl time deliver --to turtle1 --kind append
     alternative:
@@ -129,6 +142,10 @@ steps:
       - labctl time deliver --to turtle1 --all
     wrong:
       - labctl time drop --all
+    near-miss:
+      # turtle1 hears the leader, but gets no entries.
+      - labctl time next
+      - labctl time deliver --kind heartbeat --all
 why: >-
   A leader never changes its own entries; followers make their logs match it. Only uncommitted entries are
   replaced. A client that timed out cannot tell whether its entry was replaced or committed, so it must check

@@ -1,7 +1,7 @@
-title: On a majority, but not committed
+title: An entry of an earlier term
 track: Raft step by step
 needs: [turtled]
-goal: You can explain why a leader does not commit an entry of an earlier term by counting its replicas.
+goal: You can say when an entry of an earlier term is committed, and why.
 minutes: 15
 after: log-repair
 start:
@@ -43,7 +43,7 @@ steps:
       - once: { answered: turtle3 }
         else: Compare the terms of the entries, not those of the nodes.
     hints:
-      - Entries are shown as INDEX/TERM.
+      - Each entry shows the term in which it was created. In a terminal, it is written as INDEX/TERM.
     solve:
       - labctl time
       - answer: turtle3
@@ -74,7 +74,12 @@ steps:
       - now: { held: append }
         else: The leader has not received the acknowledgement.
     hints:
-      - Deliver exactly two messages.
+      - "Deliver exactly two messages: the append to turtle2, and its acknowledgement."
+      - |
+        These commands reach the goal:
+
+        * `labctl time deliver --kind append`
+        * `labctl time deliver --kind append-accepted`
     solve:
       - labctl time deliver --kind append
       - labctl time deliver --kind append-accepted
@@ -83,7 +88,10 @@ steps:
       - labctl time deliver --to turtle1
     wrong:
       - labctl time deliver --until-idle
-  - name: overwritten
+    near-miss:
+      # turtle2 has the entry, but the leader does not know that.
+      - labctl time deliver --kind append
+  - name: crash
     predict:
       ask: turtle3 lacks report. Does turtle2 vote for it?
       answers: ["yes", "no"]
@@ -105,9 +113,19 @@ steps:
       - now: { node: turtle2, entry: report, replicas: none }
         else: turtle2 still has report.
     hints:
-      - turtle2 ignores an election for as long as it trusts turtle1. A crash of turtle1 ends that.
+      - Let turtle2 time out, and drop its pre-vote. Then let turtle3 time out, and deliver every message.
+      - |
+        These commands reach the goal:
+
+        * `labctl kill turtle1`
+        * `labctl time timeout turtle2`
+        * `labctl time drop --all`
+        * `labctl time timeout turtle3`
+        * `labctl time deliver --until-idle`
     solve:
       - labctl kill turtle1
+      - labctl time timeout turtle2
+      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:
@@ -119,6 +137,13 @@ steps:
     wrong:
       - labctl time timeout turtle3
       - labctl time deliver --among turtle2,turtle3 --until-idle
+    near-miss:
+      # turtle3 wins, but replicates nothing.
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time deliver --among turtle2,turtle3 --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle
   - name: own-term
     start:
       nodes: 3
@@ -149,7 +174,7 @@ steps:
         - labctl time deliver --kind append
         - labctl time deliver --kind append-accepted
     predict:
-      ask: By how many entries does the commit index advance?
+      ask: The empty entry reaches a majority. By how many entries does the commit index advance?
       answers: [none, one, two]
       right: two
       because: The empty entry is committed by counting replicas, and that commits every entry before it.
@@ -161,7 +186,12 @@ steps:
       - now: { node: turtle1, entry: report, committed: 1 }
         else: turtle1 does not know of a majority for an entry of its own term.
     hints:
-      - Watch COMMIT of turtle1 when the acknowledgement arrives.
+      - Deliver the append to turtle2, and watch the leader's commit index when the acknowledgement arrives.
+      - |
+        These commands reach the goal:
+
+        * `labctl time deliver --kind append`
+        * `labctl time deliver --kind append-accepted`
     solve:
       - labctl time deliver --kind append
       - labctl time deliver --kind append-accepted
@@ -169,7 +199,11 @@ steps:
       - labctl time deliver --among turtle1,turtle2 --until-idle
     wrong:
       - labctl time deliver --kind append
-  - name: safe
+    near-miss:
+      # The acknowledgement is lost.
+      - labctl time deliver --kind append
+      - labctl time drop --kind append-accepted
+  - name: second-crash
     predict:
       ask: Does turtle2 support turtle3 this time?
       answers: ["yes", "no"]
@@ -182,19 +216,30 @@ steps:
         unless: { node: turtle2, held: pre-vote-refused }
         else: The log of turtle3 has caught up, so turtle2 has no reason to refuse it.
       - once: { node: turtle2, held: pre-vote-refused }
-        else: No response of turtle2 was seen. Let turtle3 time out, and deliver only its pre-vote.
+        else: No response of turtle2 was seen. Let both followers time out, and deliver only the pre-vote of turtle3.
     hints:
-      - While turtle2 still follows turtle1, it ignores the request.
+      - turtle2 ignores the request until its own timer has expired.
+      - |
+        These commands reach the goal:
+
+        * `labctl kill turtle1`
+        * `labctl time timeout turtle2 turtle3`
+        * `labctl time deliver --from turtle3 --to turtle2 --kind pre-vote`
     solve:
       - labctl kill turtle1
-      - labctl time timeout turtle3
-      - labctl time deliver --kind pre-vote
+      - labctl time timeout turtle2 turtle3
+      - labctl time deliver --from turtle3 --to turtle2 --kind pre-vote
     alternative:
       - labctl time timeout turtle2 turtle3
       - labctl time deliver --from turtle3 --to turtle2
     wrong:
       - labctl time timeout turtle3
       - labctl time deliver --among turtle2,turtle3 --until-idle
+    near-miss:
+      # turtle2 cannot see the crash, and does not respond.
+      - labctl kill turtle1
+      - labctl time timeout turtle3
+      - labctl time deliver --kind pre-vote
 why: >-
   An entry of an earlier term can be replaced although a majority stores it. It is safe once an entry of the
   leader's own term is on a majority. That is one reason why each new leader, in etcd too, appends an empty

@@ -1,7 +1,7 @@
 title: Linearizable reads with ReadIndex
 track: Raft step by step
 needs: [turtled]
-goal: You can explain why a linearizable read needs a quorum, but no log entry.
+goal: You can follow a linearizable read, and say what it costs.
 minutes: 15
 after: log-repair
 start:
@@ -16,9 +16,9 @@ start:
 steps:
   - name: at-leader
     predict:
-      ask: Does the read add an entry to the log?
+      ask: Can the leader serve the read without adding an entry to the log?
       answers: ["yes", "no"]
-      right: "no"
+      right: "yes"
       because: A round of heartbeats to a majority is enough, so a read writes nothing to disk.
     check:
       - never: { time: running }
@@ -56,7 +56,14 @@ steps:
       - once: { request: get, key: color, at: turtle2, serializable: false, result: ok }
         else: turtle2 has not completed a linearizable read of color.
     hints:
-      - "`labctl time deliver --until-idle` delivers whatever is left."
+      - "The read needs four messages: the follower's request, a heartbeat, its response, and the leader's answer."
+      - |
+        These commands reach the goal:
+
+        * `labctl ctl --endpoints {turtle2} get color &`
+        * `labctl time deliver --kind read`
+        * `labctl time deliver --kind heartbeat,heartbeat-answer --until-idle`
+        * `labctl time deliver --kind read-answer`
     solve:
       - background: labctl ctl --endpoints {turtle2} get color
       - until: { held: read }
@@ -69,6 +76,11 @@ steps:
       - labctl time deliver --until-idle
     wrong:
       - labctl ctl --endpoints {turtle2} get color --consistency=s
+    near-miss:
+      # The read index never reaches turtle2.
+      - background: labctl ctl --endpoints {turtle2} get color
+      - until: { held: read }
+      - labctl time deliver --kind read,heartbeat,heartbeat-answer --until-idle
   - name: depose
     check:
       - never: { time: running }
@@ -82,7 +94,17 @@ steps:
       - now: { key: color, value: blue }
         else: The new leader has not committed blue.
     hints:
-      - "`--among turtle2,turtle3` keeps turtle1 out."
+      - Deliver nothing to or from turtle1. In a terminal, `labctl time deliver --among turtle2,turtle3` keeps it out.
+      - Let turtle3 time out, and drop its pre-votes. Then let turtle2 time out, and win.
+      - |
+        These commands reach the goal:
+
+        * `labctl time timeout turtle3`
+        * `labctl time drop --all`
+        * `labctl time timeout turtle2`
+        * `labctl time deliver --among turtle2,turtle3 --until-idle`
+        * `labctl ctl --endpoints {turtle2} put color blue &`
+        * `labctl time deliver --among turtle2,turtle3 --until-idle`
     solve:
       - labctl time timeout turtle3
       - labctl time drop --all
@@ -102,7 +124,15 @@ steps:
     wrong:
       - labctl time timeout turtle2
       - labctl time deliver --among turtle2,turtle3 --until-idle
-  - name: stale
+    near-miss:
+      # The new leader has appended blue, but not committed it.
+      - labctl time timeout turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time deliver --among turtle2,turtle3 --until-idle
+      - background: labctl ctl --endpoints {turtle2} put color blue
+      - until: { node: turtle2, entry: color, committed: none }
+  - name: serializable
     question:
       ask: Which value does turtle1 return?
       choices: [green, blue]
@@ -118,7 +148,11 @@ steps:
       - once: { answered: green }
         else: Answer with the value that turtle1 returned.
     hints:
-      - Use the endpoint of turtle1, not that of the new leader.
+      - Ask for a serializable read, at the endpoint of turtle1.
+      - |
+        This command reaches the goal:
+
+        * `labctl ctl --endpoints {turtle1} get color --consistency=s`
     solve:
       - labctl ctl --endpoints {turtle1} get color --consistency=s
       - answer: green
@@ -128,19 +162,30 @@ steps:
     wrong:
       - labctl ctl --endpoints {turtle2} get color --consistency=s
       - answer: blue
+    near-miss:
+      # The answer is right, but turtle1 was not asked.
+      - labctl ctl --endpoints {turtle2} get color --consistency=s
+      - answer: green
   - name: confirm
     predict:
-      ask: Can this read return green?
+      ask: A client starts a linearizable read at turtle1. Can it return green?
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        The response carries a higher term, so turtle1 steps down. turtled then asks the new leader and returns
-        blue. etcd may fail the read with "leader changed", and the client tries again.
+        The response carries a higher term, so turtle1 steps down. turtled then asks the new leader and returns blue.
+        etcd may fail the read with "leader changed", and the client tries again.
     check:
       - once: { request: get, key: color, at: turtle1, serializable: false, result: ok }
         else: turtle1 has not completed a linearizable read of color.
     hints:
       - The read can finish only after turtle1 has caught up with the new leader.
+      - |
+        These commands reach the goal:
+
+        * `labctl ctl --endpoints {turtle1} get color &`
+        * `labctl time deliver --from turtle1 --kind heartbeat`
+        * `labctl time deliver --kind heartbeat-answer`
+        * `labctl time normal`
     solve:
       - background: labctl ctl --endpoints {turtle1} get color
       - until: { node: turtle1, held: heartbeat }
@@ -154,6 +199,10 @@ steps:
       - labctl time normal
     wrong:
       - labctl ctl --endpoints {turtle1} get color --consistency=s
+    near-miss:
+      # The read has begun, but nobody confirms it.
+      - background: labctl ctl --endpoints {turtle1} get color
+      - until: { node: turtle1, held: heartbeat }
 why: >-
   A leader cannot know by itself that it still leads. ReadIndex costs a round trip to a majority, and does not
   depend on clocks. A serializable read saves that round trip and works without a quorum, but may be stale.

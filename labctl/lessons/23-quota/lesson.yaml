@@ -29,8 +29,8 @@ steps:
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        Compaction frees space inside the database file. etcd compares the size of the whole file with
-        the quota, and an alarm stays until you disarm it.
+        Compaction frees space inside the database file. etcd compares the size of the whole file with the quota, and an
+        alarm stays until you disarm it.
     check:
       - now: { metric: etcd_debugging_mvcc_compact_revision, amount: at least 10 }
         else: Most of the history is still there. Compact up to the current revision.
@@ -43,6 +43,10 @@ steps:
       - etcdctl --endpoints {turtle3} compaction {store-revision}
     wrong:
       - etcdctl --endpoints {turtle1} compaction 2
+    near-miss:
+      # The history is gone, but so is the key.
+      - labctl ctl --endpoints {turtle1} del report
+      - labctl ctl --endpoints {turtle1} compaction --physical {store-revision}
   - name: defragment
     predict:
       ask: You send defrag to turtle1. Which members does it affect?

@@ -11,12 +11,13 @@ start:
 steps:
   - name: remove
     predict:
-      ask: Which comes first?
-      answers: [adding the new voter, removing the failed member]
-      right: removing the failed member
+      ask: Suppose that you added the new voter first. How many members would a quorum then need?
+      answers: [two, three, four]
+      right: three
       because: >-
-        A fourth voter would raise the quorum to three while only two run. If the new one then failed
-        to start, writes would stop, and you could not even remove it.
+        A fourth voter would raise the quorum to three while only two run. If the new one then failed to start, writes
+        would stop, and you could not even remove it. By default, etcd therefore refuses that addition with "unhealthy
+        cluster".
     check:
       - now: { node: turtle3, is: not member, voters: 2, healthy: 2 }
         else: Remove the failed member, and keep the other two running.

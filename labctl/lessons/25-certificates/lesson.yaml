@@ -1,5 +1,5 @@
 title: Certificate expiry and rotation
-goal: You can connect with mutual TLS, find an expired certificate, and rotate it without downtime.
+goal: You can connect with mutual TLS, find an expired certificate, and rotate it.
 track: Operate etcd
 minutes: 10
 after: first-cluster
@@ -42,9 +42,9 @@ steps:
     wrong: [answer: turtle1]
   - name: rotate
     predict:
-      ask: Must the members restart to use their new certificates?
+      ask: Do the members use their new certificates without a restart?
       answers: ["yes", "no"]
-      right: "no"
+      right: "yes"
       because: A member reads its certificate and key for each new connection. Only a changed CA file needs a restart.
     check:
       - now: { certificate-days: at least 30 }

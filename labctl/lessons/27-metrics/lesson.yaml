@@ -58,7 +58,13 @@ steps:
         else: Name the member at which `etcd_server_has_leader` is 0.
       - now: { metric: etcd_server_has_leader, amount: 1, running: 3 }
         else: Repair the network, so that every member has a leader.
-    hints: ["`labctl fault heal --all` repairs the network."]
+    hints:
+      - Read that gauge at each member. `labctl fault heal` repairs a network.
+      - |
+        These commands reach the goal:
+
+        * `curl -s {turtle2}/metrics | grep server_has_leader`
+        * `labctl fault heal --all`
     solve:
       - curl -s {turtle2}/metrics | grep server_has_leader
       - answer: turtle2
@@ -72,6 +78,9 @@ steps:
       - labctl stop turtle2
     undo:
       - fails: labctl start turtle2 --timeout 1
+    near-miss:
+      # The member is found, but not repaired.
+      - answer: turtle2
 why: >-
   Scrape every member. Alert on a member without a leader, on frequent leader changes, on the 99th
   percentile of the fsync time, and on the database size. The incident molasses lets you practise.

@@ -69,6 +69,9 @@ steps:
       - etcdctl --endpoints {turtle2} compaction --physical {store-revision}
     wrong:
       - etcdctl --endpoints {turtle1} compaction 2
+    near-miss:
+      # The compaction ends before the missed changes.
+      - labctl ctl --endpoints {turtle1} compaction {eleven}
   - name: recover
     before: [labctl ctl put other 1]
     question: { ask: "What is the revision in the header of your read? The new watch begins one after it." }

@@ -1,4 +1,4 @@
-title: Catching up by InstallSnapshot
+title: Catching up after an absence
 goal: You can say when a leader sends a snapshot instead of entries, and what that costs.
 track: Raft step by step
 needs: [turtled]
@@ -12,7 +12,7 @@ start:
     - labctl stop turtle3
     - { overwrite: counter, times: 5 }
 steps:
-  - name: entries
+  - name: short-absence
     predict:
       ask: How does turtle3 get the writes that it has missed?
       answers: [as log entries, as a snapshot]
@@ -29,7 +29,7 @@ steps:
       - labctl start
     wrong:
       - labctl restart turtle2
-  - name: snapshot
+  - name: long-absence
     before:
       - labctl stop turtle3
       - { overwrite: counter, times: 200 }
@@ -45,7 +45,13 @@ steps:
         else: turtle3 has not installed a snapshot. Start it.
       - now: { logs: equal }
         else: turtle3 has not caught up yet.
-    hints: ["The leader and turtle3 both log the transfer."]
+    hints:
+      - The leader and turtle3 both log the transfer.
+      - |
+        These commands reach the goal:
+
+        * `labctl start turtle3`
+        * `labctl logs turtle3 --tail 5`
     solve:
       - labctl start turtle3
       - labctl logs turtle3 --tail 5
@@ -53,6 +59,11 @@ steps:
       - labctl start
     wrong:
       - etcdctl --endpoints {turtle1} put counter 0
+    near-miss:
+      # turtle3 runs, but the leader cannot reach it.
+      - labctl fault add isolate turtle3 --force
+      - launch: turtle3
+      - until: { running: 3 }
   - name: history
     question:
       ask: Did the snapshot bring the old versions of counter?

@@ -12,9 +12,9 @@ steps:
       right: three
       because: A quorum is a majority of all members, whether they run or not.
     check:
-      - once: { node: turtle1, is: stopped, running: 3 }
+      - once: { node: turtle1, is: not running, running: 3 }
         else: As few turtles as possible should run, and turtle1 must not be among them.
-      - once: { request: put, key: survivor, result: ok, node: turtle1, is: stopped, running: 3 }
+      - once: { request: put, key: survivor, result: ok, node: turtle1, is: not running, running: 3 }
         else: The key survivor was not written while only those ran.
       - later: { request: get, key: survivor, result: ok, at: turtle1 }
         else: turtle1 has not returned the key since then.
@@ -29,15 +29,21 @@ steps:
       - labctl start turtle1
       - labctl ctl --endpoints {turtle1} get survivor
     alternative:
-      - labctl kill turtle1 turtle5
+      - labctl pause turtle1
+      - labctl kill turtle5
       - until: { healthy: 3 }
       - etcdctl --endpoints {turtle3} put survivor again
-      - labctl start
-      - etcdctl --endpoints {turtle1} get survivor
+      - labctl resume turtle1
+      - etcdctl --endpoints {turtle1} get s --prefix
     wrong:
       - labctl stop turtle1
       - until: { healthy: 4 }
       - etcdctl --endpoints {turtle3} put survivor early
       - labctl start turtle1
       - etcdctl --endpoints {turtle1} get survivor
+    near-miss:
+      # turtle1 is among the three.
+      - labctl kill turtle4 turtle5
+      - labctl ctl --endpoints {turtle1} put survivor yes
+      - labctl ctl --endpoints {turtle1} get survivor
 why: A majority can write without the others, and a member that returns catches up before it serves a read.

@@ -45,4 +45,9 @@ steps:
       - labctl stop turtle1
     undo:
       - labctl start turtle1
+    near-miss:
+      # There are three voters, but turtle1 is one of them.
+      - labctl add
+      - labctl add
+      - labctl ctl --endpoints {turtle1} move-leader {turtle2.id}
 why: Add a learner, let it catch up, promote it, and change one member at a time. That moves a cluster anywhere.

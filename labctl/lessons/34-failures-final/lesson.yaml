@@ -17,10 +17,12 @@ steps:
       right: a serializable one
       because: It uses the local store without asking a quorum. A linearizable read at a cut-off member fails.
     check:
-      - once: { key: color, value: blue, node: turtle1, is: isolated, running: 3 }
-        else: The majority has not changed color to blue while turtle1 could not learn of it.
-      - later: { request: get, key: color, at: turtle1, result: ok, node: turtle1, is: isolated }
-        else: turtle1 has not returned its old value since then.
+      - never: { running: at most 2 }
+        else: A process was stopped or paused.
+      - once: { request: put, key: color, result: ok, value: blue }
+        else: The majority has not acknowledged a change of color to blue.
+      - later: { request: get, key: color, at: turtle1, result: ok, value: blue, node: turtle1, local-value: green }
+        else: turtle1 has not returned green since then. If it has blue already, put green and begin again.
       - now: { faults: none, logs: equal }
         else: Now let all three agree again.
     hints:
@@ -34,7 +36,7 @@ steps:
       - etcdctl --endpoints {turtle1} get color --consistency=s
       - labctl fault heal --all
     alternative:
-      - labctl fault add partition turtle1 / turtle2,turtle3
+      - labctl fault add isolate turtle1 --one-way in
       - until: { leader: not turtle1 }
       - labctl ctl --endpoints {turtle3} put color blue
       - labctl ctl --endpoints {turtle1} get c --prefix --consistency s
@@ -44,5 +46,14 @@ steps:
       - etcdctl --endpoints {turtle1} get color --consistency=s
       - labctl fault heal --all
     undo:
+      - until: { logs: equal }
+    near-miss:
+      # turtle1 is cut off only after it has blue.
+      - labctl ctl --endpoints {turtle1} put color blue
+      - until: { key: color, local-value: blue }
+      - labctl fault add isolate turtle1
+      - until: { leader: not turtle1 }
+      - labctl ctl --endpoints {turtle1} get color --consistency=s
+      - labctl fault heal --all
       - until: { logs: equal }
 why: A member cannot know what it has missed. Only a read that asks a quorum is sure to be current.

@@ -55,15 +55,24 @@ steps:
       - labctl time deliver --among turtle2,turtle3 --until-idle
       - labctl time deliver --until-idle
     alternative:
+      - labctl time deliver --to turtle2
       - labctl time deliver --to turtle3
+      - labctl time deliver --kind append-accepted --all
       - labctl time drop --all
       - labctl time timeout turtle2
       - labctl time drop --all
       - labctl time timeout turtle3
-      - labctl time deliver --among turtle2,turtle3 --until-idle
       - labctl time deliver --until-idle
     wrong:
       - labctl time deliver --until-idle
+    near-miss:
+      # turtle1 has not heard of the new leader, and still has second.
+      - labctl time deliver --to turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time deliver --among turtle2,turtle3 --until-idle
 why: >-
-  Neither client was told OK, yet one write took effect and the other did not. After a timeout a client cannot know
-  which happened.
+  An entry survives if the next leader has it, whether or not its client was told OK. After a timeout a client cannot
+  know whether its write took effect.

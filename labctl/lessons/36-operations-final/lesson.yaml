@@ -20,6 +20,8 @@ steps:
     check:
       - never: { key: report, value: none }
         else: The key report was deleted.
+      - now: { key: greeting, value: hello }
+        else: The key greeting has to keep its value, hello.
       - now: { snapshots: at least 1 }
         else: There is no complete snapshot in `{scratch}`.
       - now: { alarm: none }
@@ -51,4 +53,13 @@ steps:
       - labctl ctl put repaired yes
     wrong:
       - fails: etcdctl --endpoints {turtle1} put repaired yes
+    near-miss:
+      # The cluster is repaired, but a key was deleted.
+      - labctl ctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
+      - labctl ctl --endpoints {turtle1} del greeting
+      - labctl ctl --endpoints {turtle1} compaction --physical {store-revision}
+      - labctl ctl --endpoints {turtle1},{turtle2} defrag
+      - labctl ctl --endpoints {turtle1} alarm disarm
+      - labctl replace turtle3
+      - labctl ctl put repaired yes
 why: Save first, free the space before a new member has to copy it, and change the membership last.

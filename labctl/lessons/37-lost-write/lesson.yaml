@@ -3,7 +3,7 @@ goal: You can show what the election restriction prevents.
 track: Break Raft
 needs: [turtled]
 minutes: 15
-after: election-restriction
+after: replication
 start:
   nodes: 3
   leader: turtle1
@@ -18,12 +18,12 @@ start:
 steps:
   - name: break
     predict:
-      ask: Is a majority of votes alone enough to keep committed entries?
-      answers: ["yes", "no"]
-      right: "no"
+      ask: A new leader lacks an entry that one of its followers has. What becomes of that entry?
+      answers: [the leader fetches it, it stays at that follower, it is overwritten]
+      right: it is overwritten
       because: >-
-        Some voter has the entry, but without the restriction it votes for a node that lacks it. A leader never
-        fetches entries: it makes the other logs match its own.
+        A leader never fetches entries: it makes the other logs match its own. Only the election can therefore protect a
+        committed entry.
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
@@ -31,11 +31,13 @@ steps:
         else: No node has been elected without a committed entry. If all three have order, undo, or put a new key.
     hints:
       - A write is acknowledged once two nodes have it. The third need not hear of it.
-      - Without the restriction, a node that has the write votes for one that lacks it.
-      - Crash the leader, and let the node without the write time out.
+      - A follower ignores an election until its own election timeout has passed, even if its leader has crashed.
+      - Let the follower with the write time out, and drop its pre-votes. Then let the other follower time out, and win.
     solve:
       - labctl time deliver --among turtle1,turtle2 --kind append,append-accepted --until-idle
       - labctl kill turtle1
+      - labctl time timeout turtle2
+      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:
@@ -49,8 +51,18 @@ steps:
     wrong:
       - labctl time deliver --until-idle
       - labctl kill turtle1
+      - labctl time timeout turtle2
+      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
+    near-miss:
+      # The write is lost, but it was never acknowledged.
+      - labctl time deliver --to turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time deliver --among turtle2,turtle3 --until-idle
   - name: rule-on
     repeat-moves: true
     question:
@@ -72,5 +84,6 @@ steps:
     wrong:
       - answer: the commit indexes
 why: >-
-  Every majority of voters includes a node with each committed entry, and that node refuses a log that is less up to
-  date. So every leader has all committed entries (Leader Completeness).
+  A log is more up to date if its last entry has a higher term, or the same term and a higher index. Every majority of
+  voters includes a node with each committed entry, and that node refuses a log that is less up to date. So every leader
+  has all committed entries (Leader Completeness).

@@ -34,11 +34,12 @@ start:
 steps:
   - name: break
     predict:
-      ask: Is an entry safe once a majority stores it?
-      answers: ["yes", "no"]
-      right: "no"
+      ask: One log is longer, and another ends in a higher term. Which is more up to date for a voter?
+      answers: [the longer one, the one with the higher last term]
+      right: the one with the higher last term
       because: >-
-        A node whose last entry has a higher term wins an election without it, and replaces it. That is Figure 8.
+        So a node whose last entry has a higher term can win without an entry that a majority stores, and replace it.
+        That is Figure 8 of the Raft paper.
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
@@ -56,11 +57,13 @@ steps:
     hints:
       - Which node has another entry at the index of report, and of which term?
       - Let turtle1 commit report, but keep its own no-op from turtle2.
-      - Then crash turtle1, and let turtle3 time out.
+      - Then let both followers time out, and let turtle3 win.
     solve:
       - labctl time deliver --kind append
       - labctl time deliver --kind append-accepted
       - labctl kill turtle1
+      - labctl time timeout turtle2
+      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:
@@ -73,6 +76,14 @@ steps:
       - labctl time deliver --among turtle2,turtle3 --until-idle
     wrong:
       - labctl time deliver --until-idle
+    near-miss:
+      # report is replaced, but it was never committed.
+      - labctl time deliver --kind append
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time deliver --among turtle2,turtle3 --until-idle
   - name: rule-on
     repeat-moves: true
     question:

@@ -14,13 +14,16 @@ start:
     - labctl time deliver --until-idle
     - labctl kill turtle1
     - labctl start turtle1
+    # The followers trust turtle1 until their timers expire.
+    - labctl time timeout turtle2 turtle3
+    - labctl time drop --all
   rule-off: persisted-vote
 steps:
   - name: break
     predict:
-      ask: Can two candidates get a majority in one term, if each node votes once?
-      answers: ["yes", "no"]
-      right: "no"
+      ask: How many of the three nodes must vote twice in a term to give it two leaders?
+      answers: [one, two, all three]
+      right: one
       because: >-
         Two majorities share a node. So that node has to vote twice, which it does only if it forgets its first vote.
     check:
@@ -49,6 +52,13 @@ steps:
     wrong:
       - labctl time timeout turtle1
       - labctl time deliver --until-idle
+    near-miss:
+      # Two nodes lead, but in different terms.
+      - labctl time timeout turtle1
+      - labctl time deliver --among turtle1,turtle3 --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time deliver --among turtle2,turtle3 --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle
   - name: rule-on
     repeat-moves: true
     question:

@@ -25,12 +25,12 @@ start:
 steps:
   - name: break
     predict:
-      ask: Does a follower compare its whole log with the leader's?
+      ask: With the check on, is comparing one entry enough to know that two logs agree up to it?
       answers: ["yes", "no"]
-      right: "no"
+      right: "yes"
       because: >-
-        It compares only the entry before the new ones. By induction that covers all earlier entries, so skipping the
-        check once leaves a difference for good.
+        A follower compares only the entry before the new ones. By induction that covers all earlier entries, so
+        skipping the check once leaves a difference for good.
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
@@ -53,6 +53,10 @@ steps:
     wrong:
       - labctl time timeout turtle1
       - labctl time deliver --until-idle
+    near-miss:
+      # The logs differ, but turtle1 commits nothing.
+      - labctl time timeout turtle3
+      - labctl time deliver --among turtle1,turtle3 --kind pre-vote,pre-vote-granted,vote,vote-granted --until-idle
   - name: rule-on
     repeat-moves: true
     question:

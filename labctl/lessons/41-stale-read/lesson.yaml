@@ -17,11 +17,10 @@ start:
 steps:
   - name: break
     predict:
-      ask: Does a leader always know when it has been replaced?
-      answers: ["yes", "no"]
-      right: "no"
-      because: >-
-        It learns of a new term only from a message. Until then it takes itself for the leader.
+      ask: The others elect a new leader while time is paused. When does turtle1 step down?
+      answers: [as soon as the new leader wins, when it sees a higher term, at the next write]
+      right: when it sees a higher term
+      because: It learns of a new term only from a message. Until then it takes itself for the leader.
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.
@@ -51,6 +50,16 @@ steps:
       - labctl ctl --endpoints {turtle1} get color
     wrong:
       - labctl ctl --endpoints {turtle1} get color
+    near-miss:
+      # The read is stale, but only serializable.
+      - labctl time timeout turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time deliver --among turtle2,turtle3 --until-idle
+      - background: labctl ctl --endpoints {turtle2} put color blue
+      - until: { node: turtle2, entry: color, committed: none }
+      - labctl time deliver --among turtle2,turtle3 --until-idle
+      - labctl ctl --endpoints {turtle1} get color --consistency=s
   - name: rule-on
     repeat-moves: true
     question:

@@ -24,7 +24,7 @@ class CompatibilityIT {
     private static final Set<String> ENUMERATIONS = Set.of("verdict", "kind", "pace", "words");
 
     /** Keys whose values may be reworded. */
-    private static final Set<String> PROSE = Set.of("reason", "grounds", "goal", "lines", "result");
+    private static final Set<String> PROSE = Set.of("reason", "grounds", "title", "goal", "lines", "result");
 
     @TempDir
     Path folder;

@@ -25,22 +25,22 @@ record StepFinisher(LessonPlayer player) {
         }
         switch (step) {
             case "time-out" -> player.move("time timeout turtle2 turtle3");
-            case "candidates" -> createCandidates();
+            case "pre-votes" -> createCandidates();
             case "split" -> {
                 player.move("time drop --all");
                 player.move("lesson answer turtle3");
             }
             case "retry" -> player.move("lesson answer " + heal());
-            case "refused", "safe" -> requestPreVote();
-            case "elected" -> {
+            case "request", "second-crash" -> requestPreVote();
+            case "election" -> {
                 heal();
                 elect(TWO, THREE);
             }
             case "append" -> player.send(ONE, "put color green");
-            case "replicate", "commit", "majority", "own-term", "step-down" -> replicate(ONE, TWO);
-            case "announce", "followers", "survives", "overwrite" -> heal();
-            case "mismatch" -> answerNextIndex();
-            case "overwritten" -> replaceLeader(THREE, TWO);
+            case "replicate", "commit", "majority", "own-term", "late-append" -> replicate(ONE, TWO);
+            case "announce", "followers", "survives", "repair" -> heal();
+            case "next-index" -> answerNextIndex();
+            case "crash" -> replaceLeader(THREE, TWO);
             case "at-leader", "at-follower", "confirm" -> read(step);
             case "depose" -> writeWithout(ONE);
             case "decide" -> keepFirstWrite();

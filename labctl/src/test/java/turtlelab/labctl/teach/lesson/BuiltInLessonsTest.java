@@ -8,18 +8,25 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonMarkdown;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.labctl.teach.command.LessonCommands;
+import turtlelab.labctl.teach.command.LessonTextLinter;
 
 class BuiltInLessonsTest {
     @Test
@@ -38,6 +45,9 @@ class BuiltInLessonsTest {
                     .noneMatch(
                             step -> step.lines(LessonStep.Variant.ALTERNATIVE).isEmpty())
                     .noneMatch(step -> step.lines(LessonStep.Variant.WRONG).isEmpty());
+            assertThat(LessonTextLinter.findProblems(rawLesson))
+                    .as(lesson.name())
+                    .isEmpty();
             assertThat(lesson.track()).as(lesson.name()).isNotEmpty();
             assertThat(lesson.steps().stream().flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
                     .as("commands that the page can run, and a shell after `labctl env`")
@@ -90,5 +100,58 @@ class BuiltInLessonsTest {
                 .map(it -> it.lessonSetup().ruleOff().orElseThrow())
                 .containsExactly(SafetyRule.values());
         assertThat(challenges).allMatch(it -> it.startOf(2).ruleOff().isEmpty() && it.firstToReplay(2) == 1);
+    }
+
+    private static Stream<LessonStep> allSteps() {
+        return BuiltInLessons.fromClassPath("lessons").sources().stream().flatMap(it -> it.parse().steps().stream());
+    }
+
+    @Test
+    void eachGoalHasANearMiss() {
+        assertThat(allSteps().filter(it -> it.text().contains("**Goal")))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(it.lines(LessonStep.Variant.NEAR_MISS))
+                        .as(it.name())
+                        .isNotEmpty());
+    }
+
+    /** The solution is what {@code lesson test} plays. */
+    @Test
+    void theCommandsOfAHintAreThoseOfTheSolution() {
+        assertThat(allSteps()).allSatisfy(step -> {
+            var hinted = LessonMarkdown.commands(step.hints().getLast()).stream()
+                    .map(it -> LessonCommands.ofText(it).orElseThrow())
+                    .toList();
+            var solution = step.lines(LessonStep.Variant.SOLVE).stream()
+                    .filter(it -> !(it instanceof LessonLine.Until || it instanceof LessonLine.Answer))
+                    .toList();
+            assertThat(hinted).as(step.name()).isIn(List.of(), solution);
+        });
+    }
+
+    @Test
+    void theCommandsOfAHintCanBeRunOnceItIsRevealed() {
+        var lesson = BuiltInLessons.fromClassPath("lessons")
+                .find("replication")
+                .orElseThrow()
+                .parse();
+        var progress = LessonProgress.begin(lesson.name(), 10, 5, 0).before(4).hinted();
+        var placeholders = new LessonPlaceholders(ObservedLab.NOTHING, Map.of());
+        var session = new LessonSession(lesson, progress, placeholders, false, List.of(), Optional.empty());
+
+        assertThat(session.commands()).isEmpty();
+        assertThat(session.with(progress.hinted()).commands())
+                .containsExactly("labctl time deliver --kind append-accepted");
+    }
+
+    @Test
+    void neitherYesNorNoIsASafeGuess() {
+        var right = allSteps()
+                .flatMap(it -> it.predict().stream())
+                .filter(it -> it.answers().equals(List.of("yes", "no")))
+                .map(LessonStep.Question::right)
+                .toList();
+
+        assertThat(right).filteredOn(it -> it == 1).hasSizeBetween(right.size() * 2 / 5, right.size() * 3 / 5);
     }
 }

@@ -29,13 +29,19 @@ public enum CheckKeyword {
     FAULTS(state(ClauseSyntax.AMOUNT, ClusterChecks::testFaults)),
     WHILE(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),
     NODE(state(ClauseSyntax.NODE, ClusterChecks::testNode)
-            .beside("is", "term", "logged", "metric", "role", "entry", "held", "newer-than")),
+            .beside("is", "term", "logged", "metric", "role", "entry", "held", "newer-than", "local-value")),
     IS(state(ClauseSyntax.NODE_STATE, ClusterChecks::testIs).beside("node")),
     KEY(state(ClauseSyntax.TEXT, StoreChecks::testKey)),
     VALUE(state(ClauseSyntax.TEXT, StoreChecks::testValue).beside("key")),
     WRITE_MS(state(ClauseSyntax.AMOUNT, StoreChecks::testWriteTime)),
     PREVIOUS(state(ClauseSyntax.TEXT, StoreChecks::testPrevious)
             .measuredBy(StoreChecks::measurePrevious)
+            .beside("key")),
+    WRITTEN_SINCE(state(ClauseSyntax.TEXT, StoreChecks::testWrittenSince)
+            .measuredBy(StoreChecks::measureRevisions)
+            .beside("key")),
+    LOCAL_VALUE(state(ClauseSyntax.TEXT, StoreChecks::testLocalValue)
+            .measuredBy(StoreChecks::measureLocalValues)
             .beside("key")),
     LEASED(state(ClauseSyntax.BOOLEAN, StoreChecks::testLeased)
             .measuredBy(StoreChecks::measureLeases)

@@ -3,11 +3,15 @@ package turtlelab.classroom.lesson.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 
 /** The checks of requests, commands, answers and log lines. */
 final class EventChecks {
 
     private static final int MAX_REQUESTS = 3;
+
+    /** The name before a value that was copied from an output: {@code prevLogIndex=} or {@code "Revision" : }. */
+    private static final Pattern FIELD_NAME = Pattern.compile("^\"?[A-Za-z_]+\"? *[=:] *");
 
     private EventChecks() {}
 
@@ -44,7 +48,8 @@ final class EventChecks {
         lab.node(right)
                 .ifPresent(
                         it -> spellings.addAll(List.of(it.client(), it.client().replaceFirst(".*//", ""))));
-        return spellings.stream().anyMatch(answer::equalsIgnoreCase);
+        var value = FIELD_NAME.matcher(answer).replaceFirst("");
+        return spellings.stream().anyMatch(it -> it.equalsIgnoreCase(answer) || it.equalsIgnoreCase(value));
     }
 
     static CheckResult testRequest(CheckContext context, String kind) {

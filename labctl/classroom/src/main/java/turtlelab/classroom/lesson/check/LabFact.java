@@ -38,6 +38,10 @@ public enum LabFact {
     MOD_REVISION("mod-revision"),
     /** By key: the value before the current one. */
     PREVIOUS("previous"),
+    /** By key: the revision that wrote the value before the current one. */
+    PREVIOUS_REVISION("previous-revision"),
+    /** By node and key: the value in that node's own store. */
+    LOCAL_VALUE("local-value"),
     /** By key: whether it has a lease. */
     LEASED("leased"),
     /** By prefix: the number of keys. */

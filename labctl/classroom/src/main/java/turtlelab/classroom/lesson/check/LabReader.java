@@ -27,6 +27,9 @@ public interface LabReader {
     /** Reads without a quorum, in a way that is not taken for the participant's request. */
     Optional<RemoteKeySpace.Items> read(RangeQuery query);
 
+    /** Reads one node's own store, in a way that is not taken for the participant's request. */
+    Optional<RemoteKeySpace.Items> readAt(String node, RangeQuery query);
+
     /**
      * {@code allowed}, {@code denied} or {@code failed}, for {@code USER:PASSWORD read|write KEY}.
      */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A v3 request that a node has served, for any client.
@@ -36,6 +37,7 @@ public record ServedRequest(String node, String method, boolean ok, String conte
             Pattern.compile("(?:^|request_\\w+:<)key:" + QUOTED + "(?: range_end:" + QUOTED + ")?");
     private static final Pattern REVISION_COMPARE =
             Pattern.compile("compare:<target:(?:MOD|CREATE) key:" + QUOTED + " \\w+_revision:(\\d+)");
+    private static final Pattern ABSENCE_COMPARE = Pattern.compile("compare:<key:" + QUOTED + " version:(0)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2}|x[0-9a-f]{2}|u[0-9a-f]{4}|.)");
 
     private static final Pattern TOKEN = Pattern.compile(QUOTED + "|[{}]|\\s+");
@@ -78,11 +80,13 @@ public record ServedRequest(String node, String method, boolean ok, String conte
         return content.contains(" serializable:true");
     }
 
-    /** Its comparisons of a key's create or mod revision, each as {@code KEY = REVISION}. */
+    /**
+     * Its comparisons of a key's create or mod revision, each as {@code KEY = REVISION}.
+     * A version of 0 means that the key is absent, as a revision of 0 does.
+     */
     List<String> guards() {
-        return REVISION_COMPARE
-                .matcher(content)
-                .results()
+        return Stream.of(REVISION_COMPARE, ABSENCE_COMPARE)
+                .flatMap(it -> it.matcher(content).results())
                 .map(it -> unescape(it.group(1)) + " = " + it.group(2))
                 .toList();
     }

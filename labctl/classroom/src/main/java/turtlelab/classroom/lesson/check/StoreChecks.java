@@ -57,7 +57,70 @@ final class StoreChecks {
             var current = lab.read(RangeQuery.of(key)).flatMap(RemoteKeySpace.Items::first);
             current.flatMap(it -> lab.read(RangeQuery.of(key).at(it.modified() - 1)))
                     .flatMap(RemoteKeySpace.Items::first)
-                    .ifPresent(it -> facts.put(LabFact.PREVIOUS.key(key), ObservedLab.shorten(it.value())));
+                    .ifPresent(it -> {
+                        facts.put(LabFact.PREVIOUS.key(key), ObservedLab.shorten(it.value()));
+                        facts.put(LabFact.PREVIOUS_REVISION.key(key), String.valueOf(it.modified()));
+                    });
+        }
+        return facts;
+    }
+
+    /** Revisions give the order of two writes even if no observation was made between them. */
+    static CheckResult testWrittenSince(CheckContext context, String other) {
+        var key = context.beside(CheckKeyword.KEY);
+        boolean isOfPrevious = context.has(CheckKeyword.PREVIOUS);
+        long written = context.lab().number(isOfPrevious ? LabFact.PREVIOUS_REVISION : LabFact.MOD_REVISION, key);
+        long since = context.lab().number(LabFact.MOD_REVISION, other);
+        if (written <= 0 || since <= 0) {
+            return CheckResult.of(false);
+        }
+        var subject = isOfPrevious ? "the previous value of " + key : key;
+        return new CheckResult(
+                written >= since,
+                "%s was written at revision %d, and %s at %d".formatted(subject, written, other, since));
+    }
+
+    static Map<String, ?> measureRevisions(LabReader lab, Function<CheckKeyword, List<String>> values) {
+        var facts = new HashMap<String, Long>();
+        for (var key : values.apply(CheckKeyword.WRITTEN_SINCE)) {
+            // A key that the lesson names has its revision already, from the same read as its value.
+            if (!values.apply(CheckKeyword.KEY).contains(key)) {
+                lab.read(RangeQuery.of(key))
+                        .flatMap(RemoteKeySpace.Items::first)
+                        .ifPresent(it -> facts.put(LabFact.MOD_REVISION.key(key), it.modified()));
+            }
+        }
+        return facts;
+    }
+
+    /** Tests the store of the named node, or else of every running node. */
+    static CheckResult testLocalValue(CheckContext context, String value) {
+        var key = context.beside(CheckKeyword.KEY);
+        var nodes = context.clauses()
+                .get(CheckKeyword.NODE)
+                .map(List::of)
+                .orElse(context.lab().names(ObservedLab.Node::runs));
+        for (var node : nodes) {
+            var stored = context.lab().fact(LabFact.LOCAL_VALUE, node, key);
+            if (stored.isEmpty() || !ClauseSyntax.orNot(value, stored.get()::equals)) {
+                return new CheckResult(
+                        false,
+                        "%s has %s"
+                                .formatted(node, stored.map(CheckResult::quote).orElse("returned no value")));
+            }
+        }
+        return CheckResult.of(!nodes.isEmpty());
+    }
+
+    static Map<String, ?> measureLocalValues(LabReader lab, Function<CheckKeyword, List<String>> values) {
+        var facts = new HashMap<String, String>();
+        for (var node : lab.nodes()) {
+            for (var key : values.apply(CheckKeyword.KEY)) {
+                lab.readAt(node, RangeQuery.of(key))
+                        .flatMap(RemoteKeySpace.Items::first)
+                        .ifPresent(
+                                it -> facts.put(LabFact.LOCAL_VALUE.key(node, key), ObservedLab.shorten(it.value())));
+            }
         }
         return facts;
     }

@@ -82,9 +82,14 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
 
     @Override
     public Optional<RemoteKeySpace.Items> read(RangeQuery query) {
-        return source().flatMap(source -> lab.client(source.node())
+        return source().flatMap(it -> readAt(it.node().name(), query));
+    }
+
+    @Override
+    public Optional<RemoteKeySpace.Items> readAt(String node, RangeQuery query) {
+        return lab.client(lab.spec().node(node))
                 .call(it -> it.keys().read(mark(query)))
-                .toOptional());
+                .toOptional();
     }
 
     private static RangeQuery mark(RangeQuery query) {
