@@ -1,5 +1,7 @@
 package turtlelab.classroom.action;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,16 +13,23 @@ public record SeatOverview(int seat, String name, boolean handRaised, List<Item>
     /**
      * One item of the agenda.
      *
-     * @param name of a lesson, or the length of a break. An incident has none, since it would give the cause away
-     * @param command the arguments of labctl that start it; empty for a break
+     * @param name of a lesson or a talk, or the length of a break. That of an incident would give the cause away
+     * @param command the arguments of labctl that start it; empty for a talk or a break
      * @param current whether the trainer has offered it last
+     * @param title of a lesson or a talk; empty for other items, and in the room of an earlier release
      */
-    public record Item(String time, String kind, String name, String command, boolean current) {}
+    public record Item(
+            String time,
+            String kind,
+            String name,
+            String command,
+            boolean current,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String title) {}
 
     /** The lesson or incident that follows this lesson on the agenda. */
     public Optional<Item> findAfter(String lesson) {
         return agenda.stream()
-                .dropWhile(it -> !it.name().equals(lesson))
+                .dropWhile(it -> it.command().isEmpty() || !it.name().equals(lesson))
                 .skip(1)
                 .filter(it -> !it.command().isEmpty())
                 .findFirst();

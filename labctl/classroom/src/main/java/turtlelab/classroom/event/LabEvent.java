@@ -257,8 +257,8 @@ public sealed interface LabEvent {
     @JsonTypeName("course")
     record Course(List<CourseItem> lessons, List<CourseItem> incidents, List<String> finished) implements LabEvent {}
 
-    /** A lesson or incident that can be started. */
-    record CourseItem(String name, String title, String track, int minutes) {}
+    /** A lesson or incident that can be started, with the file name of its pack unless it is built in. */
+    record CourseItem(String name, String title, String track, int minutes, Optional<String> pack) {}
 
     /** The lab's open or last incident, if any. */
     @JsonTypeName("pager")

@@ -13,10 +13,13 @@ public record Agenda(String title, LocalTime begin, Optional<String> pack, List<
     /** The name that stands for any incident, the same one for all. */
     public static final String RANDOM = "random";
 
+    /** The pattern of a pack's file name. */
+    public static final String PACK_NAME = "[a-z0-9][a-z0-9-]*\\.zip";
+
     /**
-     * A lesson, an incident or a break.
+     * A lesson, an incident, a talk or a break.
      *
-     * @param name empty for a break
+     * @param name the title of a talk; empty for a break
      * @param engine empty for the default
      * @param minutes empty for the author's estimate
      */

@@ -18,10 +18,12 @@ public final class PageServer implements AutoCloseable {
 
     private final WebListener listener;
     private final WebSite site;
-    private final WebToken token = WebToken.generate();
+    private final WebToken token;
     private final Javalin javalin;
 
-    private PageServer(WebListener listener, WebSite site, Duration timeout, Consumer<WebRoutes> table) {
+    private PageServer(
+            WebListener listener, WebSite site, Duration timeout, WebToken token, Consumer<WebRoutes> table) {
+        this.token = token;
         this.listener = listener;
         this.site = site;
         var routes = new WebRoutes(new WebGuard(listener, token, site), new PageFiles(site.pages()));
@@ -43,9 +45,16 @@ public final class PageServer implements AutoCloseable {
     /** Listens, with another {@link #IDLE_TIMEOUT}. */
     public static PageServer start(InetSocketAddress where, WebSite site, Duration timeout, Consumer<WebRoutes> table)
             throws IOException {
+        return start(where, site, timeout, WebToken.generate(), table);
+    }
+
+    /** Listens with a token that the caller keeps across restarts. */
+    public static PageServer start(
+            InetSocketAddress where, WebSite site, Duration timeout, WebToken token, Consumer<WebRoutes> table)
+            throws IOException {
         var listener = WebListener.open(where);
         try {
-            var server = new PageServer(listener, site, timeout, table);
+            var server = new PageServer(listener, site, timeout, token, table);
             server.javalin.start();
             return server;
         } catch (RuntimeException e) {

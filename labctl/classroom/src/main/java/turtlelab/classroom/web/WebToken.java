@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** A secret of 128 random bits, which {@code toString} does not reveal. */
 public final class WebToken {
@@ -21,6 +22,11 @@ public final class WebToken {
         var bits = new byte[BYTES];
         RANDOM.nextBytes(bits);
         return new WebToken(HexFormat.of().formatHex(bits));
+    }
+
+    /** Reads a stored token; empty if the text is none. */
+    public static Optional<WebToken> parse(String text) {
+        return text.matches("[0-9a-f]{" + 2 * BYTES + "}") ? Optional.of(new WebToken(text)) : Optional.empty();
     }
 
     public String text() {

@@ -80,7 +80,8 @@ export function showAgenda(rows) {
   byId("plan").hidden = rows.length === 0;
   if (byId("agenda").childElementCount === 0) {
     byId("agenda").append(...rows.map(({ time, offer: { kind, name } }, i) => {
-      const label = `${time} ${kind === "lesson" ? name : kind}`; // this page may be projected
+      // This page may be projected, so it does not name an incident.
+      const label = `${time} ${{ lesson: name, talk: `talk: ${name}` }[kind] ?? kind}`;
       const button = element("button", { type: "button", title: name }, label);
       button.onclick = () =>
         give("next", { item: i + 1 }, ({ seats }) => `Sent ${label} to ${count(seats, "seat")}.`);

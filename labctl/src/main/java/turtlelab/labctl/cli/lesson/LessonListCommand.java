@@ -49,7 +49,8 @@ final class LessonListCommand extends BaseLessonCommand {
             return ExitCodes.OK;
         }
         var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TRACK", "TITLE");
-        for (int i = 0; i < rows.size(); i++) {
+        for (var lesson : catalog.inCourseOrder()) {
+            int i = catalog.sources().indexOf(lesson);
             var row = rows.get(i);
             table.row("" + (i + 1), row.name(), "" + row.minutes(), row.state(), row.track(), row.title());
         }

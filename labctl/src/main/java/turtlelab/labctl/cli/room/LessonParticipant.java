@@ -56,7 +56,9 @@ final class LessonParticipant implements RoomParticipant {
                 progress.map(it -> it.here().chosen()).orElse(0),
                 store.finished(),
                 new IncidentSource(workspace.folder())
-                        .current().map(LessonParticipant::result).stream().toList());
+                        .current().map(LessonParticipant::result).stream().toList(),
+                "",
+                progress.isPresent() && store.isAtDeadEnd());
     }
 
     private static SeatDetails.IncidentResult result(LabEvent.Incident it) {
@@ -86,6 +88,11 @@ final class LessonParticipant implements RoomParticipant {
         lines.add(line);
         var latest = lines.subList(Math.max(0, lines.size() - MAX_NOTICES), lines.size());
         store.setNotice(String.join(ProgressStore.NOTICE_SEPARATOR, latest));
+    }
+
+    @Override
+    public synchronized void replaceOffer(String line) {
+        store.replaceOffer(line);
     }
 
     @Override

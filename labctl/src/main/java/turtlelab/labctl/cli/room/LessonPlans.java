@@ -20,7 +20,7 @@ final class LessonPlans {
         var plans = new LinkedHashMap<String, LessonOutline>();
         try {
             for (var rawLesson :
-                    BuiltInLessons.of(session.context().programLocator()).sources()) {
+                    BuiltInLessons.of(session.context().programLocator()).inCourseOrder()) {
                 var lesson = rawLesson.parse();
                 plans.put(lesson.name(), outline(lesson));
             }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.ProgramLocator;
@@ -45,7 +46,8 @@ class AgendaPlanIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
                     [{lesson: nothing}] | 'nothing', which is neither built in nor in its pack
-                    [{lesson: quorum, break: 5}] | one of lesson, incident and break
+                    [{lesson: quorum, break: 5}] | one of lesson, incident, talk and break
+                    [{talk: Raft}] | 'minutes' is missing
                     [{lesson: quorum, engine: zk}] | 'zk' is not turtled, etcd or etcd@VERSION
                     [{lesson: ../x}] | is not a name
                     """)
@@ -109,11 +111,11 @@ class AgendaPlanIT {
     void theHandoutAsksBeforeTheTaskAndEndsWithSummariesAndCommands() throws IOException {
         assertThat(new HandoutWriter(load("[{lesson: earlier-term}]"), false).render())
                 .containsSubsequence(
-                        "<svg",
+                        "turtle1 (leader)<td>2 report",
                         "Step 3",
                         "crashes now",
                         "Predict:",
-                        "labctl kill turtle1",
+                        "Kill turtle1",
                         "Step 4",
                         "Summaries",
                         "Figure 8",
@@ -124,12 +126,46 @@ class AgendaPlanIT {
     void theNextLessonIsTheFinalTaskOfItsTrack() {
         var lessons = BuiltInLessons.of(PROGRAMS);
         assertThat(lessons.after("quorum").map(RawLesson::name)).contains("basics-final");
-        assertThat(lessons.after("basics-final").map(RawLesson::name)).contains("one-to-two");
+        assertThat(lessons.after("basics-final").map(RawLesson::name)).contains("election");
+        assertThat(lessons.after("raft-final").map(RawLesson::name)).contains("one-to-two");
+        assertThat(lessons.find("3").map(RawLesson::name)).contains("one-to-two");
     }
 
     @Test
     void theCheckWarnsOfTooFewCpus() {
         assertThat(AgendaCheck.examineCpus(6, 2).level()).isEqualTo(Diagnostic.Level.OK);
         assertThat(AgendaCheck.examineCpus(20, 2).what()).endsWith("20 seats will be slow");
+    }
+
+    @Test
+    void aTalkTakesItsTimeAndStartsNothing() throws IOException {
+        var plan = load("[{talk: Why consensus, minutes: 20}, {lesson: quorum}]");
+        var rows = plan.toRows(1);
+
+        assertThat(rows.getFirst().offer().message()).isEqualTo("We continue with a talk: Why consensus");
+        assertThat(rows.getLast().time()).isEqualTo("9:20");
+        assertThat(rows.getLast().title()).isEqualTo("How many may fail?");
+        assertThat(new HandoutWriter(plan, false).render()).contains("talk: Why consensus");
+    }
+
+    @Test
+    void noFigureShowsACrashedNodeAsTheLeader() throws IOException {
+        assertThat(new HandoutWriter(load("[{lesson: election}, {lesson: lost-majority}]"), false).render())
+                .contains("turtle1 (crashed)")
+                .doesNotContain(">leader</text>", "(leader)");
+    }
+
+    @Test
+    void theHalfDayHasAFinalTaskAndPrintsCommandsInAtMostHalfOfItsSteps() {
+        var lessons = AgendaPlan.load("half-day", folder, PROGRAMS).entries().stream()
+                .flatMap(it -> it.lessons().stream())
+                .filter(it -> !it.isIncident())
+                .toList();
+        var steps = lessons.stream().flatMap(it -> it.steps().stream()).toList();
+
+        assertThat(lessons).anyMatch(it -> it.name().equals("raft-final"));
+        assertThat(steps)
+                .filteredOn(it -> !LessonMarkdown.commands(it.text()).isEmpty())
+                .hasSizeLessThanOrEqualTo(steps.size() / 2);
     }
 }

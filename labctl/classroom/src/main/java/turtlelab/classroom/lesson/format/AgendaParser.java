@@ -7,7 +7,7 @@ import turtlelab.classroom.lesson.Agenda;
 
 /** A parser for an agenda's file. */
 public final class AgendaParser {
-    private static final List<String> KINDS = List.of("lesson", "incident", "break");
+    private static final List<String> KINDS = List.of("lesson", "incident", "talk", "break");
     private static final int MAX_MINUTES = 240;
 
     private AgendaParser() {}
@@ -27,20 +27,25 @@ public final class AgendaParser {
                 root.get("title").text(),
                 LocalTime.parse(begin.length() == 4 ? "0" + begin : begin),
                 root.get("pack")
-                        .map(it -> matching(
-                                it, "[a-z0-9][a-z0-9-]*\\.zip", "a pack beside this file, such as course.zip")),
+                        .map(it -> matching(it, Agenda.PACK_NAME, "a pack beside this file, such as course.zip")),
                 root.get("items").nonEmptyItems().stream()
                         .map(AgendaParser::item)
                         .toList());
     }
 
     private static Agenda.Item item(LessonYaml yaml) {
-        yaml.allow(List.of("lesson", "incident", "break", "engine", "minutes"));
+        yaml.allow(List.of("lesson", "incident", "talk", "break", "engine", "minutes"));
         var kinds = KINDS.stream().filter(yaml.keys()::contains).toList();
         if (kinds.size() != 1) {
-            throw yaml.error("an item has one of lesson, incident and break");
+            throw yaml.error("an item has one of lesson, incident, talk and break");
         }
         var kind = kinds.getFirst();
+        if (kind.equals("talk")) {
+            yaml.allow(List.of(kind, "minutes"));
+            var title = matching(yaml.get(kind), ".{1,100}", "a title of one line and at most 100 characters");
+            return new Agenda.Item(
+                    kind, title, "", Optional.of(yaml.get("minutes").number(1, MAX_MINUTES)));
+        }
         if (kind.equals("break")) {
             yaml.allow(kinds);
             return new Agenda.Item(kind, "", "", Optional.of(yaml.get(kind).number(1, MAX_MINUTES)));

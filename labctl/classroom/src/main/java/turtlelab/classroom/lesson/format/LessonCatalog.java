@@ -14,8 +14,16 @@ import java.util.TreeMap;
 import turtlelab.common.base.DecodedText;
 import turtlelab.common.base.IoErrors;
 
-/** A collection of lessons, ordered by directory name. */
-public record LessonCatalog(List<RawLesson> sources) {
+/**
+ * A collection of lessons, ordered by directory name.
+ *
+ * @param firstTracks the tracks with which the course begins, whatever the numbers of their lessons
+ */
+public record LessonCatalog(List<RawLesson> sources, List<String> firstTracks) {
+    public LessonCatalog(List<RawLesson> sources) {
+        this(sources, List.of());
+    }
+
     public LessonCatalog {
         sources =
                 sources.stream().sorted(Comparator.comparing(RawLesson::folder)).toList();
@@ -115,13 +123,18 @@ public record LessonCatalog(List<RawLesson> sources) {
                 .findFirst();
     }
 
-    /** Returns the lesson that follows the named one: the rest of its track, and then the next track. */
-    public Optional<RawLesson> after(String name) {
+    /** Returns the lessons track by track. */
+    public List<RawLesson> inCourseOrder() {
         var tracks = new LinkedHashMap<String, List<RawLesson>>();
+        firstTracks.forEach(it -> tracks.put(it, new ArrayList<>()));
         sources.forEach(it ->
                 tracks.computeIfAbsent(trackOf(it), _ -> new ArrayList<>()).add(it));
-        return tracks.values().stream()
-                .flatMap(List::stream)
+        return tracks.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the lesson that follows the named one: the rest of its track, and then the next track. */
+    public Optional<RawLesson> after(String name) {
+        return inCourseOrder().stream()
                 .dropWhile(it -> !it.name().equals(name))
                 .skip(1)
                 .findFirst();

@@ -17,6 +17,7 @@ import turtlelab.common.text.Printable;
  * @param finished the completed lessons, oldest first
  * @param incidents the lab's open or last incident, if any
  * @param view the page of a hosted seat, with the token for the trainer; else empty
+ * @param deadEnd whether the step needs an undo or a retry
  */
 public record SeatDetails(
         int labSeat,
@@ -26,7 +27,10 @@ public record SeatDetails(
         List<IncidentResult> incidents,
 
         @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        String view) {
+        String view,
+
+        @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean deadEnd) {
     private static final int MAX_CHECK_LENGTH = 200;
     private static final int MAX_FINISHED_BYTES = 1500;
     private static final int MAX_ANSWERS = 99;
@@ -45,7 +49,7 @@ public record SeatDetails(
 
     public SeatDetails(
             int labSeat, String failingCheck, int prediction, List<String> finished, List<IncidentResult> incidents) {
-        this(labSeat, failingCheck, prediction, finished, incidents, "");
+        this(labSeat, failingCheck, prediction, finished, incidents, "", false);
     }
 
     /** No details. */
@@ -73,7 +77,7 @@ public record SeatDetails(
     }
 
     public SeatDetails withView(String link) {
-        return new SeatDetails(labSeat, failingCheck, prediction, finished, incidents, link);
+        return new SeatDetails(labSeat, failingCheck, prediction, finished, incidents, link, deadEnd);
     }
 
     public boolean hasOpenIncident() {

@@ -43,22 +43,33 @@ final class NoticeListener {
         }
         last = notice.number();
         switch (notice.kind()) {
-            case SAY -> participant.show(retry(notice.retry()) ? RETRIED : RoomText.escape(notice.text()));
+            case SAY -> show(notice);
             case RESET -> reset(notice.text());
         }
     }
 
+    private void show(TrainerNotice notice) {
+        var line = RoomText.escape(notice.text());
+        if (notice.offer()) {
+            // Accepting the current lesson would restart it.
+            participant.replaceOffer(isCurrent(notice.lesson()) ? "" : line);
+        } else {
+            participant.show(retry(notice.retry()) ? RETRIED : line);
+        }
+    }
+
     private boolean retry(String lesson) {
-        return mayReset
-                && !lesson.isEmpty()
-                && lesson.equals(participant.progress().lesson())
-                && participant.reset(true);
+        return mayReset && isCurrent(lesson) && participant.reset(true);
     }
 
     /** Ignored if the participant has moved on to another lesson. */
     private void reset(String lesson) {
-        if (!lesson.isEmpty() && lesson.equals(participant.progress().lesson())) {
+        if (isCurrent(lesson)) {
             participant.show(!mayReset ? REQUESTED : participant.reset(false) ? DONE : FAILED);
         }
+    }
+
+    private boolean isCurrent(String lesson) {
+        return !lesson.isEmpty() && lesson.equals(participant.progress().lesson());
     }
 }

@@ -10,6 +10,9 @@ public interface RoomParticipant {
     /** Shows one line, which is safe to print. */
     void show(String line);
 
+    /** Withdraws the previous offer, and shows this line unless it is empty. */
+    void replaceOffer(String line);
+
     /** Restarts the lesson, or only its current step; returns whether that worked. */
     boolean reset(boolean onlyStep);
 }

@@ -1,6 +1,7 @@
 package turtlelab.classroom.room.roster;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,12 +20,15 @@ public record PredictionTally(String lesson, int step, String ask, List<Answer> 
     /** One answer, and how many seats chose it. */
     public record Answer(String text, int seats, boolean right) {}
 
-    /** The tallies of the lessons that seats are at; those who have moved on still count. */
+    /** The tallies of the lessons that seats are at, and then of earlier ones, the latest first. */
     static List<PredictionTally> of(List<RosterRow> rows, Map<String, LessonOutline> outlines) {
-        return rows.stream()
-                .map(RosterRow::lesson)
+        var current = rows.stream().map(RosterRow::lesson).sorted();
+        var earlier = rows.stream()
+                .sorted(Comparator.comparingInt(RosterRow::seat))
+                .flatMap(it -> it.history().predictions().reversed().stream())
+                .map(Prediction::lesson);
+        return Stream.concat(current, earlier)
                 .distinct()
-                .sorted()
                 .flatMap(it -> ofLesson(it, outlines.getOrDefault(it, LessonOutline.UNKNOWN), rows))
                 .toList();
     }

@@ -11,7 +11,7 @@ import turtlelab.classroom.web.WebException;
  * command that starts it, so it runs nothing and every version of labctl shows it. The live view
  * adds a button to that command.
  *
- * @param kind {@code lesson}, {@code incident} or {@link #BREAK}
+ * @param kind {@code lesson}, {@code incident}, {@link #TALK} or {@link #BREAK}
  * @param name what the trainer sees
  * @param arguments of its {@code start} command, which need not reveal the name
  */
@@ -19,6 +19,9 @@ public record RoomOffer(
         String kind, String name, @EmptyIfAbsent String arguments) {
     /** The kind of an agenda's item that starts nothing; its name is its length. */
     public static final String BREAK = "break";
+
+    /** The kind of an agenda's item in which the trainer speaks; its name is its title. */
+    public static final String TALK = "talk";
 
     public RoomOffer(String kind, String name) {
         this(kind, name, name);
@@ -40,8 +43,10 @@ public record RoomOffer(
     }
 
     public String message() {
-        return kind.equals(BREAK)
-                ? "We take a break of " + name + "."
-                : "Please start this %s: `labctl %s start %s`".formatted(kind, kind, arguments);
+        return switch (kind) {
+            case BREAK -> "We take a break of " + name + ".";
+            case TALK -> "We continue with a talk: " + name;
+            default -> "Please start this %s: `labctl %s start %s`".formatted(kind, kind, arguments);
+        };
     }
 }

@@ -32,6 +32,7 @@ public final class RoomRoster {
     private final List<RoomOffer> offers;
     private final InstantSource clock;
     private final JoinCode code;
+    private final WebToken pageToken;
     private final SeatTable seatTable = new SeatTable();
     private long lastNotice;
     private Optional<TrainerNotice> lastOffer = Optional.empty();
@@ -56,6 +57,7 @@ public final class RoomRoster {
         this.clock = clock;
         store.dropIfOld(clock);
         code = new JoinCode(store.header().map(RosterStore.Header::code).orElse(JoinCode.generate(random)));
+        pageToken = store.header().flatMap(it -> WebToken.parse(it.pageToken())).orElseGet(WebToken::generate);
         agendaItem = store.header().map(RosterStore.Header::agendaItem).orElse(0);
         store.entries().forEach(seatTable::add);
         seatTable.evictIdleSince(clock.millis() - RosterStore.RETENTION.toMillis());
@@ -63,6 +65,11 @@ public final class RoomRoster {
 
     public String code() {
         return code.code();
+    }
+
+    /** The token of the trainer's page. It is stored with the code, so an open page outlasts a restart. */
+    public WebToken pageToken() {
+        return pageToken;
     }
 
     /** Assigns a seat; a caller with a seat's token keeps that seat. */
@@ -152,15 +159,22 @@ public final class RoomRoster {
     }
 
     private int announce(RoomOffer offer) {
-        lastOffer = Optional.of(notice(TrainerNotice.Kind.SAY, offer.message()));
-        return say(EVERYBODY, offer.message());
+        var notice = noticeOf(offer);
+        lastOffer = Optional.of(notice);
+        var targets = targets(EVERYBODY);
+        targets.forEach(it -> it.inbox.add(notice, clock.millis()));
+        return targets.size();
+    }
+
+    private TrainerNotice noticeOf(RoomOffer offer) {
+        return notice(TrainerNotice.Kind.SAY, offer.message())
+                .asOfferOf(offer.kind().equals("lesson") ? offer.name() : "");
     }
 
     public synchronized void setAgenda(List<AgendaRow> rows) {
         agenda = List.copyOf(rows);
         if (agendaItem > 0 && agendaItem <= agenda.size()) {
-            lastOffer = Optional.of(notice(
-                    TrainerNotice.Kind.SAY, agenda.get(agendaItem - 1).offer().message()));
+            lastOffer = Optional.of(noticeOf(agenda.get(agendaItem - 1).offer()));
         }
     }
 
@@ -176,7 +190,7 @@ public final class RoomRoster {
 
     public synchronized List<AgendaRow> agenda() {
         return IntStream.range(0, agenda.size())
-                .mapToObj(i -> new AgendaRow(agenda.get(i).time(), agenda.get(i).offer(), i + 1 == agendaItem))
+                .mapToObj(i -> agenda.get(i).withCurrent(i + 1 == agendaItem))
                 .toList();
     }
 
@@ -261,7 +275,7 @@ public final class RoomRoster {
     public synchronized void save() {
         long now = clock.millis();
         seatTable.evictIdleSince(now - RosterStore.RETENTION.toMillis());
-        store.write(new RosterStore.Header(code(), now, agendaItem), seatTable.entries());
+        store.write(new RosterStore.Header(code(), now, agendaItem, pageToken.text()), seatTable.entries());
     }
 
     /** Completes all pending long polls. */

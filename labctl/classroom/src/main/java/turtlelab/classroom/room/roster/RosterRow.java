@@ -110,6 +110,9 @@ public record RosterRow(
         if (at.met() && at.step() >= outline.steps()) {
             return new Status(State.DONE, "");
         }
+        if (at.details().deadEnd()) {
+            return new Status(State.STUCK, "at a dead end");
+        }
         if (entry.failedInARow() >= FAILED_CHECKS) {
             return new Status(State.STUCK, entry.failedInARow() + " failed checks in a row");
         }

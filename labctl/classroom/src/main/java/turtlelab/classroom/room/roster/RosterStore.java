@@ -13,8 +13,12 @@ public final class RosterStore {
     /** How long a seat is kept after its last report. */
     static final Duration RETENTION = Duration.ofHours(24);
 
-    /** The first line, with the number of the agenda's current item. */
-    record Header(String code, long written, @EmptyIfAbsent int agendaItem) {}
+    /** The first line, with the number of the agenda's current item and the token of the trainer's page. */
+    record Header(
+            String code,
+            long written,
+            @EmptyIfAbsent int agendaItem,
+            @EmptyIfAbsent String pageToken) {}
 
     private final Optional<PrivateJsonFile> file;
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.web.PageServer;
+import turtlelab.classroom.web.WebSite;
 import turtlelab.classroom.web.WebToken;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
@@ -33,7 +34,8 @@ public final class RoomServer implements AutoCloseable {
         this.time = time;
         lastUsed = time.nanos();
         var routes = new RoomRoutes(roster, key, () -> lastUsed = time.nanos());
-        server = PageServer.start(where.socket(), "room", routes::register);
+        server = PageServer.start(
+                where.socket(), WebSite.of("room"), PageServer.IDLE_TIMEOUT, roster.pageToken(), routes::register);
         address = new RoomAddress(where.host(), server.origin().getPort());
     }
 

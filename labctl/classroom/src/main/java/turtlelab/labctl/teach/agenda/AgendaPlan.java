@@ -42,7 +42,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
     /**
      * One item.
      *
-     * @param exercises one, or all that a random incident can be; none for a break
+     * @param exercises one, or all that a random incident can be; none for a talk or a break
      * @param source where they come from
      */
     public record Entry(
@@ -56,6 +56,15 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
             return exercises.stream()
                     .map(it -> it.isIncident() ? it.parseIncident().lesson() : it.parse())
                     .toList();
+        }
+
+        /** The title of a lesson or a talk; empty for other items. */
+        public String title() {
+            return switch (item.kind()) {
+                case "lesson" -> lessons().getFirst().title();
+                case RoomOffer.TALK -> item.name();
+                default -> "";
+            };
         }
 
         public String time() {
@@ -110,7 +119,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
     }
 
     private static Entry lookUp(Agenda.Item item, LocalTime time, LessonCatalog pack, ProgramLocator programs) {
-        if (item.name().isEmpty()) {
+        if (item.kind().equals(RoomOffer.TALK) || item.kind().equals(RoomOffer.BREAK)) {
             return new Entry(time, item.minutes().orElseThrow(), item, List.of(), pack, false);
         }
         boolean isIncident = item.kind().equals("incident");
@@ -152,12 +161,15 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
         var random = new SplittableRandom(seed);
         return entries.stream()
                 .map(it -> new AgendaRow(
-                        it.time(), toOffer(it, random).on(it.item().engine()), false))
+                        it.time(), toOffer(it, random).on(it.item().engine()), false, it.title()))
                 .toList();
     }
 
     /** An incident is offered by a number, since its name would give the cause away. */
     private RoomOffer toOffer(Entry entry, SplittableRandom random) {
+        if (entry.item().kind().equals(RoomOffer.TALK)) {
+            return new RoomOffer(RoomOffer.TALK, entry.title());
+        }
         if (entry.exercises().isEmpty()) {
             return new RoomOffer(RoomOffer.BREAK, entry.minutes() + " minutes");
         }

@@ -1,18 +1,65 @@
 package turtlelab.labctl.teach.agenda;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonSetup;
 
 /** The figures of a handout, as HTML that prints in black and white. They contain no text from a lesson's files. */
 final class HandoutFigures {
     private static final int NODE_WIDTH = 110;
+    private static final int LOG_CELLS = 6;
+    private static final String LOG_TASK = "Note each entry with its term as you go, and underline what is committed.";
 
     private HandoutFigures() {}
 
-    /** The cluster with which a lesson begins; empty if it begins without one. */
-    static String drawCluster(LessonSetup setup) {
-        if (setup.size() == 0) {
+    /** The state in which a lesson begins, as far as it is known without running its setup. */
+    static String drawStart(Lesson lesson, boolean isOwn) {
+        var setup = lesson.lessonSetup();
+        if (!lesson.uses("time")) {
+            return drawCluster(setup);
+        }
+        var nodes = isOwn ? List.<NodeStart>of() : describeStart(lesson.name());
+        return nodes.isEmpty() ? drawEmptyLogs(setup.size()) : drawStartLogs(nodes);
+    }
+
+    /** A node's role, and the entries that follow those which all nodes share. */
+    private record NodeStart(String role, List<String> entries) {}
+
+    private static NodeStart node(String role, String... entries) {
+        return new NodeStart(role, List.of(entries));
+    }
+
+    private static List<NodeStart> describeStart(String lesson) {
+        var follower = node("follower");
+        return switch (lesson) {
+            case "election" -> List.of(node("crashed"), follower, follower);
+            case "replication", "read-index", "stale-read" -> List.of(node("leader"), follower, follower);
+            case "election-restriction" -> List.of(node("crashed", "2 order"), node("follower", "2 order"), follower);
+            case "lost-write" -> List.of(node("leader", "2 order"), follower, follower);
+            case "raft-final" -> List.of(node("leader", "2 first", "2 second"), follower, follower);
+            case "earlier-term", "counted-commit" ->
+                List.of(node("leader", "2 report", "4 no-op"), follower, node("follower", "3 no-op"));
+            default -> List.of();
+        };
+    }
+
+    private static String drawStartLogs(List<NodeStart> nodes) {
+        var table = new StringBuilder("<table>");
+        for (int i = 0; i < nodes.size(); i++) {
+            var node = nodes.get(i);
+            table.append("<tr><th>turtle%d (%s)".formatted(i + 1, node.role()));
+            node.entries().forEach(it -> table.append("<td>").append(it));
+            table.append("<td>".repeat(LOG_CELLS - node.entries().size()));
+        }
+        return wrap(table + "</table>", "The logs at the start, after the entries that all nodes share. " + LOG_TASK);
+    }
+
+    /** The lines under {@code then} may stop nodes or change the leader, so such a setup gets no figure. */
+    private static String drawCluster(LessonSetup setup) {
+        if (setup.size() == 0 || !setup.then().stream().allMatch(LessonLine.Until.class::isInstance)) {
             return "";
         }
         var nodes = new StringBuilder();
@@ -29,13 +76,13 @@ final class HandoutFigures {
         }
         return wrap(
                 "<svg width=\"%d\" height=\"92\">%s</svg>".formatted(setup.size() * NODE_WIDTH, nodes),
-                "The nodes with which the lesson's lab is created.");
+                "The nodes at the start.");
     }
 
     /** Empty logs, into which the participant copies the stage. */
-    static String drawEmptyLogs(int nodes) {
-        var rows = Collections.nCopies(nodes, ",,,,,").toArray(String[]::new);
-        return wrap(drawLogs("", rows), "Note each entry with its term as you go, and underline what is committed.");
+    private static String drawEmptyLogs(int nodes) {
+        var rows = Collections.nCopies(nodes, ",".repeat(LOG_CELLS - 1)).toArray(String[]::new);
+        return wrap(drawLogs("", rows), LOG_TASK);
     }
 
     /** The figure of a built-in lesson's summary; empty if it has none. */

@@ -39,13 +39,13 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
             circle { fill: none; stroke: black; } text { text-anchor: middle; }
             .leader circle { stroke-width: 4; } .stopped circle { stroke-dasharray: 4; }
             </style>
-%s
+            <main>%s</main>
 </html>
 """;
 
     private static final String INTRODUCTION = """
             To join, open the link or type the command that the trainer shows. To call the trainer, press
-            **Raise hand** or type `labctl room help`. Mark each prediction before you run the commands below it.
+            **Raise hand** or type `labctl room help`. Mark each prediction before you do the task below it.
             Words in capitals, such as TURTLE1, stand for values of your own lab.
             """;
 
@@ -62,7 +62,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
             for (var exercise : entry.exercises()) {
                 if (!exercise.isIncident()) {
                     var lesson = exercise.parse();
-                    body.append(renderLesson(lesson));
+                    body.append(renderLesson(lesson, entry.isOwn()));
                     summaries.append(toHtml(List.of("### " + lesson.title(), lesson.why())));
                     summaries.append(entry.isOwn() ? "" : HandoutFigures.drawSummary(lesson.name()));
                 } else if (hasAnswers) {
@@ -92,9 +92,9 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
         for (var entry : plan.entries()) {
             var item = entry.item();
             var what = switch (item.kind()) {
-                case "lesson" ->
-                    "%s (`%s`)".formatted(entry.lessons().getFirst().title(), item.name());
+                case "lesson" -> "%s (`%s`)".formatted(entry.title(), item.name());
                 case "incident" -> hasAnswers ? "incident `" + item.name() + "`" : "an incident";
+                case "talk" -> "talk: " + entry.title();
                 default -> "break";
             };
             var engine = item.engine().isEmpty() ? "" : ", on " + item.engine();
@@ -103,12 +103,8 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
         return table.toString();
     }
 
-    private String renderLesson(Lesson lesson) {
-        var head = toHtml(List.of("## " + lesson.title(), lesson.goal()))
-                + HandoutFigures.drawCluster(lesson.lessonSetup())
-                + (lesson.uses("time")
-                        ? HandoutFigures.drawEmptyLogs(lesson.lessonSetup().size())
-                        : "");
+    private String renderLesson(Lesson lesson, boolean isOwn) {
+        var head = toHtml(List.of("## " + lesson.title(), lesson.goal())) + HandoutFigures.drawStart(lesson, isOwn);
         var parts = new ArrayList<String>();
         for (int number = 1; number <= lesson.steps().size(); number++) {
             var step = lesson.step(number);

@@ -180,6 +180,11 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         }
 
         @Override
+        public void replaceOffer(String line) {
+            participant.replaceOffer(line);
+        }
+
+        @Override
         public boolean reset(boolean onlyStep) {
             return participant.reset(onlyStep);
         }

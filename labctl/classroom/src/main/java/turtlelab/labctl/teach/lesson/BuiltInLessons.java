@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.ProgramLocator;
@@ -20,11 +21,14 @@ public final class BuiltInLessons {
     /** A known file to look up, since jars need not list directories. */
     private static final String ANCHOR = "README.md";
 
+    /** Raft comes before the lessons on this kit's joining tools, which have lower numbers. */
+    private static final List<String> FIRST_TRACKS = List.of("Basics", "Raft step by step");
+
     private BuiltInLessons() {}
 
     /** The lessons of this labctl. */
     public static LessonCatalog of(ProgramLocator programs) {
-        return load(programs, "lessons");
+        return new LessonCatalog(load(programs, "lessons").sources(), FIRST_TRACKS);
     }
 
     /** The incidents of this labctl, the shortest first. */

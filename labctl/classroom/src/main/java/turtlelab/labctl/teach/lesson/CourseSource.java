@@ -1,11 +1,17 @@
 package turtlelab.labctl.teach.lesson;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.lesson.Agenda;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
@@ -16,14 +22,16 @@ import turtlelab.common.base.Clock;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/** An event source that lists the built-in lessons and incidents, and which lessons are done. */
+/** An event source that lists the lessons and incidents that can be started, and which lessons are done. */
 public record CourseSource(LabFolder folder, ProgramLocator programs, ChangeSignal changes) implements LabEventSource {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_PACKS = 10;
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
-        var lessons = list(BuiltInLessons.of(programs));
-        var incidents = list(BuiltInLessons.incidents(programs));
+        var lessons = new ArrayList<>(listPacks(folder.path().toAbsolutePath().resolveSibling("")));
+        lessons.addAll(list(BuiltInLessons.of(programs).inCourseOrder(), Optional.empty()));
+        var incidents = list(BuiltInLessons.incidents(programs).sources(), Optional.empty());
         var store = new ProgressStore(folder);
         var waiter = new ChangeWaiter(changes, Clock.SYSTEM);
         while (true) {
@@ -40,11 +48,33 @@ public record CourseSource(LabFolder folder, ProgramLocator programs, ChangeSign
         }
     }
 
-    private static List<LabEvent.CourseItem> list(LessonCatalog catalog) {
-        return catalog.sources().stream()
+    /** Lists the lessons of the packs in this directory, which is where a class keeps the pack of its agenda. */
+    static List<LabEvent.CourseItem> listPacks(Path directory) {
+        var names = Objects.requireNonNullElse(directory.toFile().list(), new String[0]);
+        return Stream.of(names)
+                .filter(it -> it.matches(Agenda.PACK_NAME))
+                .sorted()
+                .map(directory::resolve)
+                .filter(Files::isRegularFile)
+                .limit(MAX_PACKS)
+                .flatMap(it -> listPack(it).stream())
+                .toList();
+    }
+
+    private static List<LabEvent.CourseItem> listPack(Path file) {
+        try {
+            return list(
+                    LessonCatalog.at(file).lessons().inCourseOrder(), Optional.of(String.valueOf(file.getFileName())));
+        } catch (InvalidLessonException _) {
+            return List.of(); // an archive of something else
+        }
+    }
+
+    private static List<LabEvent.CourseItem> list(List<RawLesson> sources, Optional<String> pack) {
+        return sources.stream()
                 .flatMap(CourseSource::parse)
                 .map(it -> new LabEvent.CourseItem(
-                        it.name(), it.title(), it.isIncident() ? "Incidents" : it.track(), it.minutes()))
+                        it.name(), it.title(), it.isIncident() ? "Incidents" : it.track(), it.minutes(), pack))
                 .toList();
     }
 }

@@ -69,6 +69,7 @@ public final class LessonChecker {
             return Optional.empty();
         }
         var session = evaluate(readLesson(), progress.get());
+        store.setDeadEnd(session.isDeadEnd());
         store.setFailingCheck(session.unmet().stream().findFirst().orElse(""));
         return Optional.of(session.unmet().isEmpty() ? update(session, it -> it.metAt(FaultStore.now())) : session);
     }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,8 @@ public final class ProgressStore {
     private static final String PROGRESS = "progress.json";
 
     private static final String FAILING = "failing-check";
+    private static final String DEAD_END = "dead-end";
+    private static final String OFFER = "offer";
     private final Path path;
 
     public ProgressStore(LabFolder folder) {
@@ -65,9 +68,24 @@ public final class ProgressStore {
         write("notice", text);
     }
 
+    /** Replaces the offer among the notice's messages. An empty line only withdraws it. */
+    public void replaceOffer(String line) {
+        var messages = new ArrayList<>(List.of(notice().orElse("").split(NOTICE_SEPARATOR, -1)));
+        read(OFFER).ifPresent(messages::remove);
+        messages.add(line);
+        messages.removeIf(String::isEmpty);
+        if (messages.isEmpty()) {
+            dropNotice();
+        } else {
+            write(OFFER, line);
+            setNotice(String.join(NOTICE_SEPARATOR, messages));
+        }
+    }
+
     /** Deletes the notice once the participant has read it and continued. */
     public void dropNotice() {
         FileTree.remove(path.resolve("notice"));
+        FileTree.remove(path.resolve(OFFER));
     }
 
     /** The names of the completed lessons. */
@@ -93,6 +111,17 @@ public final class ProgressStore {
     /** The feedback of the latest check, while its step is unmet. Contacts no node. */
     public Optional<String> failingCheck() {
         return read(FAILING).filter(it -> !it.isEmpty());
+    }
+
+    /** Whether the latest check has found that the step cannot be completed. Contacts no node. */
+    public boolean isAtDeadEnd() {
+        return failingCheck().isPresent() && read(DEAD_END).equals(Optional.of("true"));
+    }
+
+    void setDeadEnd(boolean isDeadEnd) {
+        if (Boolean.parseBoolean(read(DEAD_END).orElse("")) != isDeadEnd) {
+            write(DEAD_END, String.valueOf(isDeadEnd));
+        }
     }
 
     void setFailingCheck(String feedback) {

@@ -50,9 +50,12 @@ export class CoursePanel {
   /**
    * @param {string} kind
    * @param {string} name
+   * @param {string} [pack] the file that holds it, unless it is built in
    */
-  #start(kind, name) {
-    this.#perform(this.#engine.value === "etcd" ? `${kind}_start_etcd` : `${kind}_start`, name);
+  #start(kind, name, pack) {
+    const onEtcd = this.#engine.value === "etcd";
+    if (pack) this.accept(`${kind} start ${pack} ${name}${onEtcd ? " --engine etcd" : ""}`);
+    else this.#perform(onEtcd ? `${kind}_start_etcd` : `${kind}_start`, name);
   }
 
   /**
@@ -68,10 +71,10 @@ export class CoursePanel {
 
   /** @param {Course} course */
   #drawCourse({ lessons, incidents, finished }) {
-    const line = (/** @type {CourseItem} */ item) => {
+    const line = (/** @type {CourseItem & {pack?: string}} */ item) => {
       const kind = lessons.includes(item) ? "lesson" : "incident";
       const done = kind === "lesson" && finished.includes(item.name);
-      const start = button(item.title, () => this.#start(kind, item.name), { title: item.name });
+      const start = button(item.title, () => this.#start(kind, item.name, item.pack), { title: item.name });
       const note = element("span", { class: "soft" }, done ? "✓ done" : `${item.minutes} min`);
       if (kind === "lesson") start.append(" ", element("small", { class: "soft" }, item.name));
       return element("li", {}, start, note);

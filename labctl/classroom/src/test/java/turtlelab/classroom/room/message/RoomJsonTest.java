@@ -60,4 +60,10 @@ class RoomJsonTest {
 
         assertThat(RoomJson.read(json, RoomMembership.class).shared(detailed)).isEqualTo(plain);
     }
+
+    @Test
+    void aNoticeOfAnOlderRoomIsNoOffer() {
+        assertThat(RoomJson.read("{\"number\":1,\"kind\":\"SAY\",\"text\":\"a\"}", TrainerNotice.class))
+                .isEqualTo(new TrainerNotice(1, TrainerNotice.Kind.SAY, "a"));
+    }
 }

@@ -7,6 +7,7 @@ import turtlelab.classroom.room.message.SeatMessage;
 /** A fake participant in the lesson {@code quorum} that records calls. */
 final class FakeParticipant implements RoomParticipant {
     final List<String> told = new CopyOnWriteArrayList<>();
+    String offer = "";
     int resets;
     int retries;
 
@@ -28,5 +29,10 @@ final class FakeParticipant implements RoomParticipant {
             resets++;
         }
         return true;
+    }
+
+    @Override
+    public void replaceOffer(String line) {
+        offer = line;
     }
 }

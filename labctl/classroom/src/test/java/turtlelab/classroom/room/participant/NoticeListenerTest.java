@@ -56,4 +56,17 @@ class NoticeListenerTest {
         assertThat(participant.resets).isZero();
         assertThat(participant.told.contains("Please")).isEqualTo(retries == 0);
     }
+
+    @ParameterizedTest
+    @CsvSource({"election, newer", "'', newer", "quorum, ''"})
+    void onlyTheNewestOfferIsShownAndNoneOfTheCurrentLesson(String lesson, String shown) {
+        room.notices = List.of(
+                new TrainerNotice(5, TrainerNotice.Kind.SAY, "older").asOfferOf("locks"),
+                new TrainerNotice(6, TrainerNotice.Kind.SAY, "newer").asOfferOf(lesson));
+
+        assertThat(new NoticeListener(room.client(), participant, false).listen())
+                .isTrue();
+        assertThat(participant.offer).isEqualTo(shown);
+        assertThat(participant.told).isEmpty();
+    }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.room.message.PrivateJsonFile;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
 import turtlelab.classroom.room.message.TrainerNotice;
@@ -115,6 +118,30 @@ class RoomRosterTest {
             var notice = room.notices(token, 0).getFirst();
             assertThat(notice.kind()).isEqualTo(TrainerNotice.Kind.SAY);
             assertThat(notice.text()).contains("`labctl lesson start quorum`");
+            assertThat(notice.offer()).isTrue();
+            assertThat(notice.lesson()).isEqualTo("quorum");
         }
+    }
+
+    @Test
+    void theTokenOfTheTrainersPageLastsAsLongAsTheStoredRoster(@TempDir Path folder) {
+        var stored = new RosterFixture(RosterStore.in(new PrivateJsonFile(folder.resolve("room.jsonl"))));
+        var token = stored.roster.pageToken().text();
+        stored.roster.save();
+        assertThat(stored.reopened().pageToken().matches(token)).isTrue();
+
+        stored.pass(Duration.ofHours(25));
+        assertThat(stored.reopened().pageToken().matches(token)).isFalse();
+    }
+
+    @Test
+    void theNextLessonOfASeatSkipsATalk() {
+        roster.setAgenda(List.of(
+                new AgendaRow("9:00", new RoomOffer("lesson", "quorum"), false, "Quorum"),
+                new AgendaRow("9:10", new RoomOffer(RoomOffer.TALK, "Leases"), false, "Leases"),
+                new AgendaRow("9:20", new RoomOffer("lesson", "locks"), false, "Locks")));
+
+        assertThat(roster.overview(ada).findAfter("quorum").orElseThrow().title())
+                .isEqualTo("Locks");
     }
 }

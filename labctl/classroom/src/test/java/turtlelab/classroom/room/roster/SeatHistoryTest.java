@@ -90,4 +90,24 @@ class SeatHistoryTest {
         assertThat(details.finished()).endsWith("lesson-998");
         assertThat(details.failingCheck()).doesNotContain("\033");
     }
+
+    @Test
+    void aTallyStaysAfterTheLastSeatHasLeftItsLesson() {
+        report(ada, "quorum", predicting(1));
+        report(ada, "locks", predicting(1));
+        report(ada, "own", predicting(1));
+
+        assertThat(room.roster.predictions())
+                .extracting(PredictionTally::lesson)
+                .containsExactly("own", "locks", "quorum");
+    }
+
+    @Test
+    void aSeatAtADeadEndIsStuckUntilItLeavesIt() {
+        report(ada, "quorum", new SeatDetails(0, "Time was resumed.", 0, List.of(), List.of(), "", true));
+        assertThat(room.first().state()).isEqualTo(RosterRow.State.STUCK);
+
+        report(ada, "quorum", predicting(0));
+        assertThat(room.first().state()).isEqualTo(RosterRow.State.WORKING);
+    }
 }
