@@ -2,6 +2,7 @@ title: Your first cluster
 goal: You can start a cluster, write at one of its nodes and read at any other.
 track: Basics
 minutes: 8
+crash-detection: timeout
 start:
   waiting: { turtle1: {}, turtle2: {}, turtle3: {} }
 steps:

@@ -2,6 +2,7 @@ title: How many may fail?
 goal: You can say how many members of a cluster may fail, before they do.
 track: Basics
 minutes: 8
+crash-detection: timeout
 after: first-cluster
 start: { nodes: 5, leader: turtle1, keys: { greeting: hello } }
 steps:

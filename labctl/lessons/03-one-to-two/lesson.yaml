@@ -3,6 +3,7 @@ goal: You can grow a cluster without downtime.
 track: Cluster formation
 needs: [local]
 minutes: 8
+crash-detection: timeout
 after: quorum
 start:
   nodes: 1

@@ -3,6 +3,7 @@ goal: You can bootstrap a cluster from DNS in the right order, and tell when tha
 track: Cluster formation
 needs: [turtled, local]
 minutes: 10
+crash-detection: timeout
 after: one-to-two
 start:
   serve: [labctl dns serve]

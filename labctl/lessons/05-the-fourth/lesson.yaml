@@ -3,6 +3,7 @@ goal: You can tell bootstrapping a cluster from joining one.
 track: Cluster formation
 needs: [local]
 minutes: 8
+crash-detection: timeout
 after: two-by-dns
 learn:
   url: { ran: discovery new, said: "http://{}" }

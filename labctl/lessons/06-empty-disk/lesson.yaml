@@ -2,6 +2,7 @@ title: The same name, an empty disk
 goal: You can bring back a member that has lost its disk, and choose among prepare, add, replace and prune.
 track: Cluster formation
 minutes: 10
+crash-detection: timeout
 after: the-fourth
 start:
   nodes: 3

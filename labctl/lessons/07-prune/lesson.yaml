@@ -3,6 +3,7 @@ goal: You can tell a dead member from one that you cannot reach, before you remo
 track: Cluster formation
 needs: [turtled, local]
 minutes: 10
+crash-detection: timeout
 after: empty-disk
 start:
   nodes: 5

@@ -3,6 +3,7 @@ goal: You can let a cluster choose, replace and remove its members by itself.
 track: Cluster formation
 needs: [turtled, local]
 minutes: 12
+crash-detection: timeout
 after: prune
 start:
   relay: none

@@ -2,6 +2,7 @@ title: A leader that nobody hears
 goal: You can explain what happens to reads and writes at a partitioned leader.
 track: Failures and consistency
 minutes: 10
+crash-detection: timeout
 after: quorum
 start: { nodes: 5, leader: turtle1, keys: { greeting: hello } }
 steps:

@@ -2,6 +2,7 @@ title: The turtle that cannot hear
 goal: You can recognize a one-way partition, and say what pre-vote is for.
 track: Failures and consistency
 minutes: 10
+crash-detection: timeout
 after: lonely-leader
 start: { engine: etcd, nodes: 3, leader: turtle1 }
 steps:

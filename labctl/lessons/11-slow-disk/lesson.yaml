@@ -3,6 +3,7 @@ goal: You can say when a slow disk slows a cluster down, and why it stays unnoti
 track: Failures and consistency
 needs: [disk-faults]
 minutes: 10
+crash-detection: timeout
 after: deaf-turtle
 start:
   nodes: 5

@@ -2,6 +2,7 @@ title: The last survivor
 goal: You can bring a cluster back from one survivor, and say what that may cost.
 track: Failures and consistency
 minutes: 10
+crash-detection: timeout
 after: slow-disk
 start:
   nodes: 3

@@ -2,6 +2,7 @@ title: Did it keep its word?
 goal: You can tell whether a history is linearizable, and find a stale read.
 track: Failures and consistency
 minutes: 10
+crash-detection: timeout
 after: lost-majority
 # The checker is this lesson's subject, so its verdict is what the first two steps grade.
 learn:

@@ -2,6 +2,7 @@ title: Locks and fencing tokens
 goal: You can protect writes with a lock and a fencing token.
 track: Failures and consistency
 minutes: 15
+crash-detection: timeout
 after: verdict
 learn:
   lease: { lease: longest }

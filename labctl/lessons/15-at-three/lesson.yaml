@@ -3,6 +3,7 @@ goal: You can diagnose an outage and repair it without losing data.
 track: Failures and consistency
 needs: [local]
 minutes: 15
+crash-detection: timeout
 after: locks
 start: {}
 steps:

@@ -3,6 +3,7 @@ track: Raft step by step
 needs: [turtled]
 goal: You can follow a Raft election message by message, and explain why election timeouts are random.
 minutes: 10
+crash-detection: timeout
 after: quorum
 start:
   nodes: 3

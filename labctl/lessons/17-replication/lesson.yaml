@@ -3,6 +3,7 @@ track: Raft step by step
 needs: [turtled]
 goal: You can tell when a write is appended, replicated and committed, and who knows it.
 minutes: 10
+crash-detection: timeout
 after: election
 start:
   nodes: 3

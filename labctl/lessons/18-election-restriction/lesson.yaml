@@ -3,6 +3,7 @@ track: Raft step by step
 needs: [turtled]
 goal: You can explain why a new leader always has every committed entry.
 minutes: 10
+crash-detection: timeout
 after: replication
 start:
   nodes: 3
@@ -53,17 +54,17 @@ steps:
       - never: { leader: any }
         else: A leader was elected before turtle3 had asked.
       - once: { node: turtle2, held: pre-vote-refused }
-        else: No response of turtle2 was seen. Let both followers time out, and deliver only the pre-vote of turtle3.
+        else: No response of turtle2 was seen. Let turtle3 time out, and deliver only its pre-vote.
     hints:
-      - Let both timers expire, and deliver only the pre-vote of turtle3.
+      - Let turtle3 time out, and deliver only its pre-vote.
       - |
         These commands reach the goal:
 
-        * `labctl time timeout turtle2 turtle3`
-        * `labctl time deliver --from turtle3 --to turtle2 --kind pre-vote`
+        * `labctl time timeout turtle3`
+        * `labctl time deliver --kind pre-vote`
     solve:
-      - labctl time timeout turtle2 turtle3
-      - labctl time deliver --from turtle3 --to turtle2 --kind pre-vote
+      - labctl time timeout turtle3
+      - labctl time deliver --kind pre-vote
     alternative:
       - labctl time timeout turtle2
       - labctl time drop --all
@@ -73,8 +74,8 @@ steps:
       - labctl time timeout turtle3
       - labctl time drop --all
     near-miss:
-      # turtle2 still trusts turtle1, and does not respond.
-      - labctl time timeout turtle3
+      # The wrong node asks.
+      - labctl time timeout turtle2
       - labctl time deliver --kind pre-vote
   - name: election
     predict:

@@ -3,6 +3,7 @@ track: Raft step by step
 needs: [turtled]
 goal: You can explain what becomes of a stale leader, and of the entries that only it has.
 minutes: 10
+crash-detection: timeout
 after: election-restriction
 start:
   nodes: 3

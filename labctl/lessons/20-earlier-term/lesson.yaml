@@ -3,6 +3,7 @@ track: Raft step by step
 needs: [turtled]
 goal: You can say when an entry of an earlier term is committed, and why.
 minutes: 15
+crash-detection: timeout
 after: log-repair
 start:
   nodes: 3
@@ -113,19 +114,17 @@ steps:
       - now: { node: turtle2, entry: report, replicas: none }
         else: turtle2 still has report.
     hints:
-      - Let turtle2 time out, and drop its pre-vote. Then let turtle3 time out, and deliver every message.
+      - >-
+        Let turtle3 time out, and deliver every message. A follower ignores an election until it has not heard its
+        leader for an election timeout. After a crash, that time passes for both followers together.
       - |
         These commands reach the goal:
 
         * `labctl kill turtle1`
-        * `labctl time timeout turtle2`
-        * `labctl time drop --all`
         * `labctl time timeout turtle3`
         * `labctl time deliver --until-idle`
     solve:
       - labctl kill turtle1
-      - labctl time timeout turtle2
-      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:
@@ -216,19 +215,21 @@ steps:
         unless: { node: turtle2, held: pre-vote-refused }
         else: The log of turtle3 has caught up, so turtle2 has no reason to refuse it.
       - once: { node: turtle2, held: pre-vote-refused }
-        else: No response of turtle2 was seen. Let both followers time out, and deliver only the pre-vote of turtle3.
+        else: No response of turtle2 was seen. Let turtle3 time out, and deliver only its pre-vote.
     hints:
-      - turtle2 ignores the request until its own timer has expired.
+      - >-
+        A follower ignores an election until it has not heard its leader for an election timeout. After a crash, that
+        time passes for both followers together.
       - |
         These commands reach the goal:
 
         * `labctl kill turtle1`
-        * `labctl time timeout turtle2 turtle3`
-        * `labctl time deliver --from turtle3 --to turtle2 --kind pre-vote`
+        * `labctl time timeout turtle3`
+        * `labctl time deliver --kind pre-vote`
     solve:
       - labctl kill turtle1
-      - labctl time timeout turtle2 turtle3
-      - labctl time deliver --from turtle3 --to turtle2 --kind pre-vote
+      - labctl time timeout turtle3
+      - labctl time deliver --kind pre-vote
     alternative:
       - labctl time timeout turtle2 turtle3
       - labctl time deliver --from turtle3 --to turtle2
@@ -236,10 +237,9 @@ steps:
       - labctl time timeout turtle3
       - labctl time deliver --among turtle2,turtle3 --until-idle
     near-miss:
-      # turtle2 cannot see the crash, and does not respond.
-      - labctl kill turtle1
+      # turtle2 has lately heard turtle1, and does not respond.
       - labctl time timeout turtle3
-      - labctl time deliver --kind pre-vote
+      - labctl time deliver --kind pre-vote --to turtle2
 why: >-
   An entry of an earlier term can be replaced although a majority stores it. It is safe once an entry of the
   leader's own term is on a majority. That is one reason why each new leader, in etcd too, appends an empty

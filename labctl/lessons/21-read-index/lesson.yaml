@@ -3,6 +3,7 @@ track: Raft step by step
 needs: [turtled]
 goal: You can follow a linearizable read, and say what it costs.
 minutes: 15
+crash-detection: timeout
 after: log-repair
 start:
   nodes: 3

@@ -2,6 +2,7 @@ title: Backup and restore
 goal: You can save a snapshot, and restore a cluster of three from it.
 track: Operate etcd
 minutes: 15
+crash-detection: timeout
 needs: [restore]
 after: first-cluster
 start: { nodes: 3, keys: { orders/1: tea, orders/2: cake } }

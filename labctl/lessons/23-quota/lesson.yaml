@@ -2,6 +2,7 @@ title: Quota, compaction and defragmentation
 goal: You can make a full cluster accept writes again, without deleting keys.
 track: Operate etcd
 minutes: 10
+crash-detection: timeout
 after: first-cluster
 start:
   nodes: 3

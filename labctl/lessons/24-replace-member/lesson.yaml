@@ -2,6 +2,7 @@ title: Replace a failed member
 goal: You can replace a member with etcdctl, without risking the quorum.
 track: Operate etcd
 minutes: 10
+crash-detection: timeout
 after: quorum
 start:
   nodes: 3

@@ -2,6 +2,7 @@ title: Certificate expiry and rotation
 goal: You can connect with mutual TLS, find an expired certificate, and rotate it.
 track: Operate etcd
 minutes: 10
+crash-detection: timeout
 after: first-cluster
 start: { nodes: 3, tls: true, leader: turtle1 }
 steps:

@@ -2,6 +2,7 @@ title: Users and roles
 goal: You can turn on authentication, and limit an application to its own keys.
 track: Operate etcd
 minutes: 10
+crash-detection: timeout
 after: first-cluster
 start:
   nodes: 3

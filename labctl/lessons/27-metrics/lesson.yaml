@@ -2,6 +2,7 @@ title: Diagnose from metrics
 goal: You can find leader changes, a watch leak and an isolated member in Prometheus metrics.
 track: Operate etcd
 minutes: 12
+crash-detection: timeout
 after: quorum
 learn:
   changes: { metric: etcd_server_leader_changes_seen_total, node: turtle1 }

@@ -2,6 +2,7 @@ title: A rolling upgrade, and back
 goal: You can upgrade etcd from 3.5 to 3.6, and downgrade it again, without losing the quorum.
 track: Operate etcd
 minutes: 15
+crash-detection: timeout
 needs: [etcd-downgrade]
 after: backup
 start:

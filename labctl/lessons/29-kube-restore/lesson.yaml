@@ -2,6 +2,7 @@ title: Restore under a running kube-apiserver
 goal: You can restore the etcd of Kubernetes so that its caches notice.
 track: Operate etcd
 minutes: 15
+crash-detection: timeout
 needs: [kubernetes, revision-bump]
 after: backup
 start:

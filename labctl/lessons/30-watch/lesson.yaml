@@ -2,6 +2,7 @@ title: Watches and compaction
 goal: You can resume a watch without missing a change, and recover when its revision is compacted.
 track: Operate etcd
 minutes: 10
+crash-detection: timeout
 after: quota
 start:
   nodes: 3

@@ -3,6 +3,7 @@ goal: You can say when a leader sends a snapshot instead of entries, and what th
 track: Raft step by step
 needs: [turtled]
 minutes: 8
+crash-detection: timeout
 after: log-repair
 start:
   nodes: 3

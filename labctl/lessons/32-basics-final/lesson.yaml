@@ -2,6 +2,7 @@ title: "Final task: the smallest cluster that still writes"
 goal: You can run a cluster at the edge of its quorum, and bring it back, without instructions.
 track: Basics
 minutes: 8
+crash-detection: timeout
 after: quorum
 start: { nodes: 5, leader: turtle1 }
 steps:

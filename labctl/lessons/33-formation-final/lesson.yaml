@@ -3,6 +3,7 @@ goal: You can grow a cluster without losing its quorum, and without instructions
 track: Cluster formation
 needs: [local]
 minutes: 10
+crash-detection: timeout
 after: empty-disk
 start:
   nodes: 1

@@ -2,6 +2,7 @@ title: "Final task: two answers for one key"
 goal: You can cause a stale read on purpose, and end it, without instructions.
 track: Failures and consistency
 minutes: 10
+crash-detection: timeout
 after: lost-majority
 start:
   nodes: 3

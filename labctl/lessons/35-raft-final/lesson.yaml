@@ -3,6 +3,7 @@ goal: You can decide the fate of an uncommitted entry, message by message, witho
 track: Raft step by step
 needs: [turtled]
 minutes: 12
+crash-detection: timeout
 after: earlier-term
 start:
   nodes: 3

@@ -2,6 +2,7 @@ title: "Final task: a full cluster with a dead member"
 goal: You can repair two faults at once with etcd's own tools, without instructions.
 track: Operate etcd
 minutes: 15
+crash-detection: timeout
 after: replace-member
 start:
   nodes: 3

@@ -3,6 +3,7 @@ goal: You can show what the election restriction prevents.
 track: Break Raft
 needs: [turtled]
 minutes: 15
+crash-detection: timeout
 after: replication
 start:
   nodes: 3
@@ -31,13 +32,11 @@ steps:
         else: No node has been elected without a committed entry. If all three have order, undo, or put a new key.
     hints:
       - A write is acknowledged once two nodes have it. The third need not hear of it.
-      - A follower ignores an election until its own election timeout has passed, even if its leader has crashed.
-      - Let the follower with the write time out, and drop its pre-votes. Then let the other follower time out, and win.
+      - Without the restriction, a node that has the write votes for one that lacks it.
+      - Crash the leader, and let the node without the write time out.
     solve:
       - labctl time deliver --among turtle1,turtle2 --kind append,append-accepted --until-idle
       - labctl kill turtle1
-      - labctl time timeout turtle2
-      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:
@@ -51,8 +50,6 @@ steps:
     wrong:
       - labctl time deliver --until-idle
       - labctl kill turtle1
-      - labctl time timeout turtle2
-      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     near-miss:

@@ -3,6 +3,7 @@ goal: You can show why a leader counts replicas only for its own term.
 track: Break Raft
 needs: [turtled]
 minutes: 15
+crash-detection: timeout
 after: earlier-term
 start:
   nodes: 3
@@ -57,13 +58,11 @@ steps:
     hints:
       - Which node has another entry at the index of report, and of which term?
       - Let turtle1 commit report, but keep its own no-op from turtle2.
-      - Then let both followers time out, and let turtle3 win.
+      - Then crash turtle1, and let turtle3 time out.
     solve:
       - labctl time deliver --kind append
       - labctl time deliver --kind append-accepted
       - labctl kill turtle1
-      - labctl time timeout turtle2
-      - labctl time drop --all
       - labctl time timeout turtle3
       - labctl time deliver --until-idle
     alternative:

@@ -3,6 +3,7 @@ goal: You can show why a vote is written to disk before it is granted.
 track: Break Raft
 needs: [turtled]
 minutes: 15
+crash-detection: timeout
 after: election
 start:
   nodes: 3

@@ -3,6 +3,7 @@ goal: You can show what the consistency check of AppendEntries prevents.
 track: Break Raft
 needs: [turtled]
 minutes: 15
+crash-detection: timeout
 after: log-repair
 start:
   nodes: 3

@@ -3,6 +3,7 @@ goal: You can show why a leader asks a majority before it serves a read.
 track: Break Raft
 needs: [turtled]
 minutes: 15
+crash-detection: timeout
 after: read-index
 start:
   nodes: 3
