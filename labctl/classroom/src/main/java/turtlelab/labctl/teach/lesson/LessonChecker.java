@@ -131,7 +131,7 @@ public final class LessonChecker {
         if (departure.isEmpty()) {
             return feedback + " `labctl lesson undo` takes back only your last move.";
         }
-        var offer = " `labctl lesson undo --from %d` returns to before “%s”, where it could still be finished.";
+        var offer = " `labctl lesson undo --from %d` returns to before “%s”, where you left the step's solution.";
         return feedback
                 + offer.formatted(departure.get().number(), departure.get().text());
     }

@@ -7,7 +7,7 @@ import { turtles } from "./turtles.js";
 
 const COLUMNS = 10;
 const STAGE_COLUMNS = 4;
-const KEY_COLUMNS = 4;
+const KEY_COLUMNS = { alone: 4, besideLesson: 3 };
 
 /** The display names of the entries that the cluster writes for itself. */
 export const INTERNAL = new Map([
@@ -39,8 +39,9 @@ export function strips(state, isStage = false) {
     log: turtle.foreign ? undefined : state.logs.get(turtle.name),
   }));
   const logs = all.flatMap(({ log }) => log ?? []);
+  const width = state.lesson?.name || state.incident ? KEY_COLUMNS.besideLesson : KEY_COLUMNS.alone;
   const hasKeys = logs.some(({ entries }) => entries?.length);
-  const { indexes, folds } = hasKeys && !isStage ? foldColumns(logs) : listColumns(logs, isStage);
+  const { indexes, folds } = hasKeys && !isStage ? foldColumns(logs, width) : listColumns(logs, isStage);
   const first = folds.get(indexes[0]) ?? indexes[0];
   /** @type {Strip[]} */
   const rows = all.map(({ name, log, heard, word, foreign }) => {
@@ -77,21 +78,22 @@ export function leaderProgress(state) {
 /**
  * A column for each of the clients' last entries, and one for each run of internal entries between them.
  * @param {Log[]} logs
+ * @param {number} width how many of the clients' entries fit
  * @returns {{indexes: number[], folds: Map<number, number>}} `folds` has the first index of a run by its last
  */
-function foldColumns(logs) {
+function foldColumns(logs, width) {
   const last = Math.max(...logs.map(end));
   /** @type {number[]} */
   const indexes = [];
   const folds = new Map();
-  for (let index = last; indexes.length - folds.size < KEY_COLUMNS; index--) {
+  for (let index = last; indexes.length - folds.size < width; index--) {
     const entries = logs.flatMap((log) => entryAt(log, index) ?? []);
     if (entries.length === 0) break;
     const isInternal = entries.every(({ kind, term }) => INTERNAL.has(kind) && term === entries[0].term);
     if (!isInternal || !folds.has(indexes[0])) indexes.unshift(index);
     if (isInternal) folds.set(indexes[0], index);
   }
-  for (let index = last + 1; indexes.length - folds.size < KEY_COLUMNS; index++) indexes.push(index);
+  for (let index = last + 1; indexes.length - folds.size < width; index++) indexes.push(index);
   return { indexes, folds };
 }
 

@@ -70,7 +70,8 @@ export class LessonPanel {
       drawStep(lesson);
       drawHints(lesson);
       this.#commands.attach(byId("reading"), commands);
-      byId("hints").lastElementChild?.scrollIntoView({ block: "nearest" });
+      // The explanation below may still take some of the room.
+      queueMicrotask(() => byId("hints").lastElementChild?.scrollIntoView({ block: "nearest" }));
     }
     this.#question.draw(lesson, lab?.nodes ?? []);
     if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson);
