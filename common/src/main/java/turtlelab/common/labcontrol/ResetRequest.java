@@ -26,6 +26,11 @@ public final class ResetRequest {
     /** The only request to a node that was reset: how a new process would have been started. */
     public record Start(List<String> arguments, Map<String, String> environment) {}
 
+    /** Whether a node with this environment belongs to a lab that may reset it. */
+    public static boolean isAllowed(Map<String, String> environment) {
+        return "on".equals(environment.get(LabSocket.VARIABLE)) && "on".equals(environment.get(VARIABLE));
+    }
+
     /** Asks for the reset, and returns the response for the control socket. */
     public String submit() {
         requested.complete(null);

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.discovery.dns.NameServerOverride;
+import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.common.tls.JsseSettings;
 import turtlelab.node.app.auto.MgmtEnvironment;
 import turtlelab.node.app.flags.ConfigException;
@@ -83,6 +84,6 @@ public final class Main {
         var format = settings.text("log-format");
         boolean isJson = format.equals("json")
                 || (format.isEmpty() && settings.text("logger").equals("zap"));
-        LogSetup.configure(settings.text("log-level"), isJson, LabControlServer.isResettable(System.getenv()));
+        LogSetup.configure(settings.text("log-level"), isJson, ResetRequest.isAllowed(System.getenv()));
     }
 }

@@ -67,7 +67,7 @@ public final class LabControlServer {
         isEnabled = "on".equals(environment.get(LabSocket.VARIABLE));
         challenge =
                 isEnabled && new ChallengeData(data).isMarked() ? Optional.of(new ChallengeRules()) : Optional.empty();
-        isResettable = isResettable(environment);
+        isResettable = ResetRequest.isAllowed(environment);
         crashDetection = CrashDetection.parse(isEnabled ? environment.getOrDefault(CrashDetection.VARIABLE, "") : "");
         var clockFile = environment.get(LabClock.VARIABLE);
         labTime = isEnabled && clockFile != null
@@ -91,11 +91,6 @@ public final class LabControlServer {
             return labTime.get();
         }
         return isEnabled ? time : TimeSource.SYSTEM;
-    }
-
-    /** Whether a node with this environment belongs to a lab that may reset it. */
-    public static boolean isResettable(Map<String, String> environment) {
-        return "on".equals(environment.get(LabSocket.VARIABLE)) && "on".equals(environment.get(ResetRequest.VARIABLE));
     }
 
     public ResetRequest reset() {
