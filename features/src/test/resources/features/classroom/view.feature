@@ -20,6 +20,16 @@ Feature: The live view of a cluster
         | election      |
         | quota         |
 
+    @uses-up-its-lab
+    Scenario: A lease is shown with its remaining time
+      Given no lab is up, and the view is open in a browser
+      When she picks "locks" from the list
+      Then it starts
+      And the page does not say "Locks and leases"
+      When she has the step solved
+      Then the latest keys show "lock ada (leased)"
+      And the page says "Locks and leases"
+
     Scenario: A newcomer gets a hint and a solution, and restarts the lesson
       Given no lab is up, and the view is open in a browser
       When somebody types "labctl up --nodes 1"

@@ -47,9 +47,8 @@ public final class EventLogFile implements Consumer<TimedEvent> {
 
     @Override
     public synchronized void accept(TimedEvent timed) {
-        if (!EventWindow.isSignificant(timed.event())
-                || isParticipantState(timed.event())
-                || namesKeys(timed.event())) {
+        boolean isKept = EventWindow.isSignificant(timed.event()) || isMove(timed.event());
+        if (!isKept || isParticipantState(timed.event()) || namesKeys(timed.event())) {
             return;
         }
         view = view.with(timed.event());
@@ -63,6 +62,11 @@ public final class EventLogFile implements Consumer<TimedEvent> {
         } catch (IOException _) {
             return; // the lab is being taken down, or its disk is full
         }
+    }
+
+    /** The stage keeps its earlier arrows across a restart. The relay reports the held messages again by itself. */
+    private boolean isMove(LabEvent event) {
+        return event instanceof LabEvent.Message it && it.fate() != LabEvent.Delivery.HELD && view.rate() == 0;
     }
 
     private static boolean isParticipantState(LabEvent event) {

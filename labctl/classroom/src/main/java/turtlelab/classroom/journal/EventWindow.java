@@ -81,8 +81,8 @@ final class EventWindow {
     static boolean isSignificant(LabEvent event) {
         return switch (event) {
             case LabEvent.Log _, LabEvent.Patience _, LabEvent.Message _, LabEvent.Flow _ -> false;
-            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Progress _ -> false;
-            case LabEvent.Metrics _, LabEvent.Rejection _, LabEvent.Call _ -> false;
+            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Progress _, LabEvent.Leases _ -> false;
+            case LabEvent.Metrics _, LabEvent.Rejection _, LabEvent.Call _, LabEvent.Order _ -> false;
             default -> true;
         };
     }

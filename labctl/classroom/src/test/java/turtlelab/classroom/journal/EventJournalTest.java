@@ -194,4 +194,18 @@ class EventJournalTest {
     private static LabEvent vote(long number, LabEvent.Delivery fate) {
         return new LabEvent.Message(number, "t1", "t2", "vote", 3, 8, 0, 0, Optional.empty(), fate, Map.of());
     }
+
+    @Test
+    void theEventLogKeepsTheMovesOfTheStageAndNoLeasedKeys() throws Exception {
+        var file = lab.resolve("kept/view.jsonl");
+        var leases = new LabEvent.Leases(List.of(new LabEvent.Lease("a", 1, 1, List.of("secret"))), List.of());
+        var early = vote(1, LabEvent.Delivery.PASSED);
+        var move = vote(2, LabEvent.Delivery.PASSED);
+        journal(new EventLogFile(file)).publish(List.of(leases, early, new LabEvent.Clock(0, true, ""), move));
+
+        assertThat(new EventLogFile(file).read(now()))
+                .map(TimedEvent::event)
+                .contains(move)
+                .doesNotContain(early, leases);
+    }
 }
