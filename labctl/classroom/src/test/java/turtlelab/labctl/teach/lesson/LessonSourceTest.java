@@ -34,9 +34,9 @@ class LessonSourceTest {
     void anUndoShowsItsOwnStepWhileItPassesThroughEarlierOnes(@TempDir Path directory) throws Exception {
         var folder = new LabFolder(directory.resolve(".lab"));
         var store = new ProgressStore(folder);
-        var first = LessonProgress.begin("backup", 15, 3, 0);
+        var first = LessonProgress.begin("lost-write", 15, 2, 0);
         store.begin(
-                LessonCatalog.at(Path.of("../lessons")).find("backup").orElseThrow(),
+                LessonCatalog.at(Path.of("../lessons")).find("lost-write").orElseThrow(),
                 Optional.empty(),
                 new LessonTarget(EngineChoice.TURTLED, false),
                 first);
