@@ -187,6 +187,11 @@ public final class LabProvider {
         return new ResetAction(lab).run();
     }
 
+    /** Ends the waiting processes of an emptied lab, except those of the next exercise's nodes. */
+    public void retainStandbys(List<NodeSpec> next) {
+        lab.destroy(lab.spec().nodes().stream().filter(it -> !next.contains(it)).toList());
+    }
+
     /** Deletes the cluster's data and faults, and keeps its machines. */
     public void resetMachines() throws InterruptedException {
         new MachineReset(lab, progress).run();

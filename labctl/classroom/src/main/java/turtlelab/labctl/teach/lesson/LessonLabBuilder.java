@@ -1,7 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,9 +84,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             LabProvider.of(emptied.get()).destroy();
             return;
         }
-        var unused = new ArrayList<>(emptied.get().spec().nodes());
-        unused.removeAll(toSpec(setup).nodes());
-        emptied.get().destroy(unused);
+        LabProvider.of(emptied.get()).retainStandbys(toSpec(setup).nodes());
     }
 
     /** Where it can, it decides the first election, so that every run has the same terms. */
