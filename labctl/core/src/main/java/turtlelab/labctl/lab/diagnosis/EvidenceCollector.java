@@ -20,6 +20,7 @@ import turtlelab.labctl.lab.status.ConsistentIndexProbe;
 import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.HashComparison;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.LostCommitProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.PortProbe;
 import turtlelab.labctl.lab.status.Symptom;
@@ -30,7 +31,7 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
     Evidence collect(LabStatus snapshot) throws InterruptedException {
         var hashes =
                 conditions.isSlowed() ? new HashComparison(Map.of()) : new ClusterProbe(lab).compareHashes(snapshot);
-        var status = hashes.applyTo(new ConsistentIndexProbe(lab).check(snapshot));
+        var status = hashes.applyTo(new ConsistentIndexProbe(lab).check(new LostCommitProbe(lab).check(snapshot)));
         var nodes = InParallel.map(
                 status.reports(),
                 it -> it.hasLostMachine() || it.symptom() == Symptom.UNPROVISIONED

@@ -1,6 +1,7 @@
 package turtlelab.node.consensus.raft.log;
 
 import java.util.Optional;
+import turtlelab.common.text.LogPhrases;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftMessage;
 
@@ -18,8 +19,7 @@ public final class LeaderConflict {
             return Optional.of("two leaders in term %d: %s and %s".formatted(message.term(), leader, message.from()));
         }
         if (message instanceof RaftMessage.AppendEntries append && contradicts(append, log, commit)) {
-            return Optional.of(
-                    "leader %s of term %d lacks committed entries".formatted(message.from(), message.term()));
+            return Optional.of(LogPhrases.lostCommit(message.from().hex(), message.term()));
         }
         return Optional.empty();
     }

@@ -1,0 +1,11 @@
+package turtlelab.common.text;
+
+/** The phrases in turtled's log that labctl takes as evidence. Nodes of earlier releases write them too. */
+public final class LogPhrases {
+    private LogPhrases() {}
+
+    /** What a follower logs when it rejects the leader with this ID, in hex. */
+    public static String lostCommit(String leader, long term) {
+        return "leader " + leader + " of term " + term + " lacks committed entries";
+    }
+}
