@@ -69,7 +69,7 @@ class HostedClassIT {
             assertThat(host.listProcesses()).hasSizeGreaterThan(1);
             ada.begin("etcdctl elect boss ada"); // alone, it would halt its JVM at the signal
             assertThat(host.terminal().succeed("room show --csv")).contains("1,'=Ada<b>,");
-            assertThat(host.terminal().succeed("room next")).contains(">  1   9:00  lesson first-cluster");
+            assertThat(host.terminal().succeed("room next")).contains(">  1   9:00  talk Why a cluster");
         }
     }
 
