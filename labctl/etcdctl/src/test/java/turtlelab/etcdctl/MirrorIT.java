@@ -145,7 +145,7 @@ class MirrorIT {
         }
     }
 
-    /** The original fails here: a deletion of a range is one revision, however many keys it has. */
+    /** etcd's make-mirror fails here: a deletion of a range is one revision, however many keys it has. */
     @Test
     void moreChangesOfOneRevisionThanATransactionMayHaveAreCopiedInParts() throws Exception {
         for (int part = 0; part < 2; part++) {

@@ -65,7 +65,7 @@ class AutoFlagsTest {
                 .containsExactly("http://127.0.0.1:7");
     }
 
-    /** The original silently became a client for ever. */
+    /** Without this default, such a host would silently stay a client. */
     @Test
     void withoutServerUrlsAHostServesOnThePortAfterItsClientPort() throws Exception {
         var host = host("--seeds=127.0.0.1:2379", "--client-urls=127.0.0.1:2391");

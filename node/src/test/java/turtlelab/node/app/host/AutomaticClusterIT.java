@@ -122,7 +122,7 @@ class AutomaticClusterIT {
         assertThat(output).isEqualTo("OK\n");
     }
 
-    /** The original could not use a host twice: "bind: address already in use". */
+    /** A host must release its server ports when it stops serving. */
     @Test
     @Order(2)
     void aHostIsUsedAgainAndAgain() throws Exception {
