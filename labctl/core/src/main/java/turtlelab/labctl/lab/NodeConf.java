@@ -28,8 +28,8 @@ public record NodeConf(Map<String, String> settings) {
     public static final List<String> PEER_URLS = List.of(LISTEN_PEER_URLS, "ETCD_INITIAL_ADVERTISE_PEER_URLS");
     public static final List<String> CLIENT_URLS = List.of(LISTEN_CLIENT_URLS, "ETCD_ADVERTISE_CLIENT_URLS");
 
-    private static final Pattern LINE = Pattern.compile(
-            "(?:export\\s+)?([A-Z0-9_]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|([^\"]*?))(?:\\s+#.*)?");
+    private static final Pattern LINE =
+            Pattern.compile("(?:export\\s+)?([A-Z0-9_]+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|([^\"]*?))(\\s+#.*)?");
     private static final Pattern SPECIAL = Pattern.compile("[\"\\\\$`]");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\$`])");
 
@@ -144,8 +144,32 @@ public record NodeConf(Map<String, String> settings) {
     /** The file's text. */
     public String render() {
         return settings.entrySet().stream()
-                .map(it -> "%s=\"%s\"\n".formatted(it.getKey(), escaped(it.getValue())))
+                .map(it -> renderLine(it.getKey(), it.getValue()) + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** The text of an existing file, changed to hold these settings. Its comments and unaffected lines stay. */
+    String renderInto(String text) {
+        var before = parse(text).settings();
+        var result = new StringBuilder();
+        for (var line : text.lines().toList()) {
+            var setting = LINE.matcher(line.strip());
+            var variable = setting.matches() ? setting.group(1) : "";
+            var value = settings.get(variable);
+            if (Objects.equals(value, before.get(variable))) {
+                result.append(line).append('\n');
+            } else if (value != null) {
+                var comment = Objects.requireNonNullElse(setting.group(5), "");
+                result.append(renderLine(variable, value)).append(comment).append('\n');
+            }
+        }
+        var added = new LinkedHashMap<>(settings);
+        added.keySet().removeAll(before.keySet());
+        return result + new NodeConf(added).render();
+    }
+
+    private static String renderLine(String variable, String value) {
+        return "%s=\"%s\"".formatted(variable, escaped(value));
     }
 
     /** As shells and turtled read it. */

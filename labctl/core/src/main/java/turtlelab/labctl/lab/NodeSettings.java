@@ -28,13 +28,17 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
 
     /** Reads the file; empty if the node has none. */
     public Optional<NodeConf> read() {
-        if (!lab.hasLocalFiles(node)) {
-            return parse(lab.driver()
-                    .shell(node)
-                    .run(ShellCommand.of("cat", file().toString()))
-                    .out());
+        return parse(readText());
+    }
+
+    private String readText() {
+        if (lab.hasLocalFiles(node)) {
+            return readLocalText();
         }
-        return parse(readLocalText());
+        return lab.driver()
+                .shell(node)
+                .run(ShellCommand.of("cat", file().toString()))
+                .out();
     }
 
     private String readLocalText() {
@@ -54,8 +58,9 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
         return conf.settings().isEmpty() ? Optional.empty() : Optional.of(conf);
     }
 
+    /** Changes the file to these settings, and keeps the user's comments. */
     public void write(NodeConf conf) {
-        lab.driver().shell(node).write(file(), conf.render());
+        lab.driver().shell(node).write(file(), conf.renderInto(readText()));
     }
 
     /** Writes the lab's settings with these edits, installs what they refer to, and marks the node as provisioned. */
@@ -65,7 +70,7 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
         for (var edit : edits) {
             conf = conf.with(edit.variable(), edit.value());
         }
-        write(conf);
+        lab.driver().shell(node).write(file(), conf.render());
         remember(conf);
         recordBootstrap(bootstrap);
         secure();

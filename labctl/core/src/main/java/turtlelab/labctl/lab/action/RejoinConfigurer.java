@@ -54,6 +54,6 @@ record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
         if (!"existing".equals(settings.put(STATE, "existing"))) {
             progress.stage(node.name(), "joins with initial-cluster-state=existing");
         }
-        lab.driver().shell(node).write(lab.driver().location(node).conf(), new NodeConf(settings).render());
+        lab.settings(node).write(new NodeConf(settings));
     }
 }
