@@ -78,13 +78,22 @@ name_the_nodes() {
     } | replace /etc/hosts
 }
 
-# The first Ethernet link that is not in use: it has no default route, and no IPv4 address except
-# a lease, which VirtualBox's DHCP server hands out on host-only networks.
+# Vagrant's SSH comes through such a link, which has no default route on an isolated network.
+has_connections() { # LINK
+    for own_address in $(ip -o -4 addr show dev "$1" | sed 's|.* inet \([0-9.]*\).*|\1|'); do
+        if ss -Htn state established src "$own_address" | grep -q .; then return 0; fi
+    done
+    return 1
+}
+
+# The first Ethernet link that is not in use: it has no default route, no TCP connection, and no IPv4
+# address except a lease, which VirtualBox's DHCP server hands out on host-only networks.
 idle_link() {
     ip -o link | sed -n '/ master /d; s|^[0-9]*: \([^:@]*\).* link/ether .*|\1|p' |
         while read -r link; do
             [ ! -e "/sys/class/net/$link/bridge" ] || continue
             [ -z "$(ip -4 route show default dev "$link")" ] || continue
+            if has_connections "$link"; then continue; fi
             ip -o -4 addr show dev "$link" | grep -qv ' dynamic ' || { echo "$link"; break; }
         done
 }
