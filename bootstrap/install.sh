@@ -141,8 +141,11 @@ close_ports() {
 remove() { # PROGRAM
     if [ -e "/usr/lib/$1.installed" ]; then
         [ "$1" = turtlelab-test ] || "remove_$1"
-        rm -rf "/usr/lib/${1:?}" "/usr/lib/$1.installed" "/usr/bin/${1:?}" "/usr/share/doc/$1"
-        rmdir --parents --ignore-fail-on-non-empty /usr/share/doc
+        rm -rf "/usr/lib/${1:?}" "/usr/lib/$1.installed" "/usr/bin/${1:?}"
+        if [ -d "/usr/share/doc/$1" ]; then # an archive has this folder, but a bundle has none
+            rm -r "/usr/share/doc/$1"
+            rmdir --parents --ignore-fail-on-non-empty /usr/share/doc
+        fi
     elif command -v rpm >/dev/null && rpm --quiet -q "$1"; then
         rpm --erase "$1"
     elif command -v dpkg >/dev/null && dpkg --status "$1" >/dev/null 2>&1; then
