@@ -51,8 +51,9 @@ import turtlelab.labctl.teach.command.CommandInterpreter;
             "%nBegin with `labctl up`; `labctl help COMMAND` explains a command.",
             "`labctl --debug COMMAND`, or LABCTL_DEBUG=1, shows its child commands and requests,"
                     + " and the causes of errors.",
-            "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race, 7 check failed,"
-                    + " 8 nothing proved."
+            "Exit codes: 0 success, 1 invalid input, 2 refused as unsafe, 3 the cluster has its maximum size,"
+                    + " 4 failed, 5 the cluster is unhealthy, 6 conflict with another operation,"
+                    + " 7 a check found a problem, 8 a check was inconclusive."
         })
 public final class Labctl implements CliSession.Source, CommandInterpreter {
 
