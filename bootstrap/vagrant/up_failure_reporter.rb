@@ -2,7 +2,7 @@ module TurtleLab
   # A middleware around `vagrant up`. To an error of Vagrant or the provider, it adds the fix if one
   # is known, and says whether the machine is left.
   class UpFailureReporter
-    REGISTRY_FIX = "Vagrant's public registry of boxes closes at the end of 2026. Use " \
+    REGISTRY_FIX = "Vagrant's public registry of boxes was due to close at the end of 2026. Use " \
                    "centos/stream10 or almalinux/10, or name the box's own source in lab.yaml: " \
                    "box: { url: URL } (a .box file or a catalog).".freeze
     FIXES = {

@@ -161,7 +161,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
             case FALLBACK -> Diagnostic.ok(what + ", since CentOS has none for this host");
             case REGISTRY ->
                 Diagnostic.note(
-                        what + " has no URL, and the public registry closes at the end of 2026",
+                        what + " has no URL, and the public registry was due to close at the end of 2026",
                         "unless `vagrant box list` shows it: box: { url: URL } in lab.yaml");
         };
     }
