@@ -38,6 +38,12 @@ module TurtleLab
       @machine = machine
     end
 
+    # It asks the provider, because Machine#state locks the machine in Vagrant's index. Vagrant can leak that
+    # lock when it kills the thread that watched the boot.
+    def running?
+      @machine.id && @machine.provider.state.id == :running
+    end
+
     # The machine counts as provisioned only once the block has succeeded.
     def provisioning
       file = @machine.data_dir.join("provisioned")
@@ -94,8 +100,7 @@ module TurtleLab
         return %w[client peer].to_h { |kind| [lab.port(kind), "#{address}:#{lab.port(kind)}"] }
       end
 
-      # Not the capability forwarded_ports: it locks Vagrant's machine index, and Vagrant can leak
-      # that lock when it kills the thread that watched the boot.
+      # The capability forwarded_ports would call Machine#state; see #running?.
       @machine.provider.driver.read_forwarded_ports.to_h do |_, _, host, guest|
         [guest, lab.host_only? ? "#{address}:#{guest}" : "127.0.0.1:#{host}"]
       end

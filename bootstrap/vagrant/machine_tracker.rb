@@ -24,7 +24,7 @@ module TurtleLab
       record = MachineRecord.new(machine)
       record.forget_access if STOPPING.include?(action)
       yield
-      machine.id && machine.state.id == :running ? record.write_access(lab) : record.forget_access
+      record.running? ? record.write_access(lab) : record.forget_access
       end_if_last(machine, lab) if action == :destroy
     ensure
       lab.remember_variables if action != :destroy && lab&.machines?

@@ -25,7 +25,7 @@ module TurtleLab
     def check_ready(lab)
       waiting = lab.nodes.map { |node| node["name"] }.reject do |name|
         MachineRecord.provisioned?(lab.root, name) &&
-          machine.env.machine(name.to_sym, machine.provider_name).state.id == :running
+          MachineRecord.new(machine.env.machine(name.to_sym, machine.provider_name)).running?
       end
       return if waiting.empty?
 
