@@ -35,6 +35,8 @@ public record CliSession(
     /** Where services listen without a seat. */
     public static final String LOCALHOST = "127.0.0.1";
 
+    private static final String ELECTION_TIMEOUT = "election-timeout";
+
     /** The same run on a seat. */
     public CliSession on(Seat seat) {
         var seated = new HashMap<>(environment);
@@ -64,6 +66,14 @@ public record CliSession(
     /** Whether the lab's machines run without hardware virtualization. */
     public boolean emulates(LabSpec lab) {
         return lab.driver().equals(VagrantDriver.NAME) && "none".equals(environment.get("LAB_ACCELERATION"));
+    }
+
+    /** Gives an emulated lab a longer default election timeout, since its nodes stall for seconds on new code. */
+    public LabSpec adaptToEmulation(LabSpec lab) {
+        if (!emulates(lab) || lab.settings().written().containsKey(ELECTION_TIMEOUT)) {
+            return lab;
+        }
+        return lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
     }
 
     /** Where this run's services listen. */

@@ -17,8 +17,6 @@ import turtlelab.labctl.lab.Seat;
  */
 public record LabFinder(CliSession session, LabLocation location, Optional<String> driver, Optional<Engine> engine) {
 
-    private static final String ELECTION_TIMEOUT = "election-timeout";
-
     private static final String NO_LAB = "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
 
     /** A finder of the session's default lab. */
@@ -155,10 +153,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
         if (engine.isPresent()) {
             lab = lab.withEngine(engine.get());
         }
-        if (session.emulates(lab) && !lab.settings().written().containsKey(ELECTION_TIMEOUT)) {
-            // An emulated node stalls for seconds on new code; /health waits one election timeout.
-            lab = lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
-        }
+        lab = session.adaptToEmulation(lab);
         var nodes = count.or(this::turtles);
         if (location.machines().flatMap(VagrantFolder::variables).isPresent() && count.isPresent()) {
             checkCount(turtles().map(lab::withNodes).orElse(lab), count.get(), refusal);
