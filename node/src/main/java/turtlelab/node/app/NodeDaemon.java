@@ -15,7 +15,11 @@ import turtlelab.node.labcontrol.LabControlServer;
 /** The process lifecycle of a node: start, wait, and shut down gracefully on a signal. */
 final class NodeDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
-    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(1900);
+    private static final long MIN_SHUTDOWN_MILLIS = 2000;
+
+    /** The limit is below the ten seconds after which labctl and Docker give up on a stop. */
+    private static final long MAX_SHUTDOWN_MILLIS = 9000;
+
     private static final int SHUTDOWN_WAITS = 10;
     private static final int EXIT_FAILURE = 1;
 
@@ -52,7 +56,8 @@ final class NodeDaemon {
             return Optional.empty();
         }
         var notifier = SystemdNotifier.from(System.getenv());
-        var hook = new Thread(() -> shutDown(node, notifier, data), "shutdown-hook");
+        var timeout = shutdownTimeout(config.behaviour().timing().election());
+        var hook = new Thread(() -> shutDown(node, notifier, data, timeout), "shutdown-hook");
         Runtime.getRuntime().addShutdownHook(hook);
         notifier.ready("serving clients on " + config.urls().listenClient());
         CompletableFuture.anyOf(node.shutdownReason(), lab.reset().requested()).join();
@@ -109,14 +114,14 @@ final class NodeDaemon {
     /**
      * SIGTERM: transfers leadership, then closes everything; a hanging disk cannot block the exit.
      */
-    private static void shutDown(Node node, SystemdNotifier notifier, Path data) {
+    private static void shutDown(Node node, SystemdNotifier notifier, Path data, Duration timeout) {
         notifier.stopping();
         var closing = Thread.ofPlatform().daemon().name("closing").unstarted(() -> close(node, data));
         closing.start();
         try {
             // In several waits, so that a stall of the whole host uses up only one of them.
             for (int i = 0; i < SHUTDOWN_WAITS; i++) {
-                if (closing.join(SHUTDOWN_TIMEOUT.dividedBy(SHUTDOWN_WAITS))) {
+                if (closing.join(timeout.dividedBy(SHUTDOWN_WAITS))) {
                     return;
                 }
             }
@@ -125,6 +130,11 @@ final class NodeDaemon {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Two election timeouts, since a machine that needs a long one also needs longer to close its files. */
+    static Duration shutdownTimeout(Duration election) {
+        return Duration.ofMillis(Math.clamp(2 * election.toMillis(), MIN_SHUTDOWN_MILLIS, MAX_SHUTDOWN_MILLIS));
     }
 
     private static void close(Node node, Path data) {
