@@ -137,7 +137,7 @@ final class IsolatedShell implements AutoCloseable {
             return;
         }
         var commands = shell.descendants().toList(); // without a PID namespace, they would keep the output open
-        shell.destroyForcibly();
+        shell.toHandle().destroyForcibly(); // Process would also close the output, which is still being read
         commands.forEach(ProcessHandle::destroyForcibly);
     }
 
