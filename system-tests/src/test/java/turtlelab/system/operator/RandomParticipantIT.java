@@ -60,6 +60,9 @@ class RandomParticipantIT {
                         player.run("lesson next");
                     }
                 }
+                if (name.equals("replication")) { // its write must commit; other lessons can end without an OK
+                    stage.awaitOk();
+                }
                 stage.assertNoOkPrecedesItsMajority();
             } catch (AssertionError | RuntimeException e) {
                 terminal.labctl("time");

@@ -36,15 +36,25 @@ final class StageObserver implements AutoCloseable {
                 List.of(folder.resolve(".lab")));
     }
 
+    void awaitOk() {
+        eventually(
+                "the view shows a write's OK",
+                () -> events.stream().anyMatch(it -> it instanceof LabEvent.Call call && isOk(call)));
+    }
+
     /** Among three nodes, a leader needs one acknowledgement between a write's request and its response. */
     void assertNoOkPrecedesItsMajority() {
         for (var event : events) {
-            if (event instanceof LabEvent.Call call && call.response().equals(Optional.of("OK"))) {
+            if (event instanceof LabEvent.Call call && isOk(call)) {
                 eventually(
                         "an acknowledgement precedes " + call,
                         () -> events.stream().anyMatch(it -> acknowledges(it, call)));
             }
         }
+    }
+
+    private static boolean isOk(LabEvent.Call call) {
+        return call.response().equals(Optional.of("OK"));
     }
 
     private static boolean acknowledges(LabEvent event, LabEvent.Call call) {
