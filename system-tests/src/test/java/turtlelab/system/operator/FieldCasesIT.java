@@ -66,8 +66,8 @@ class FieldCasesIT {
         lab.succeed("stop");
         lab.shell("truncate -s 700 .lab/turtle1/data/member/wal/*.wal");
         drill.noteDamage(1);
-        lab.labctl("start");
 
+        assertThat(lab.labctl("start").exitCode()).isNotZero();
         assertThat(lab.labctl("status").exitCode()).isEqualTo(5);
         repair("data-damaged");
     }
@@ -110,6 +110,7 @@ class FieldCasesIT {
 
         assertThat(lab.labctl("status").exitCode()).isEqualTo(5);
         assertThat(lab.labctl("doctor").exitCode()).isEqualTo(7);
+        assertThat(lab.labctl("start --timeout 6").exitCode()).isEqualTo(5);
         assertThat(lab.labctl("up --timeout 6").output()).doesNotContain("The cluster is healthy");
         assertThat(repair("data-diverged")).contains("replace turtle2");
         assertThat(lab.etcdctl(2, "get ghost").out()).contains("boo");

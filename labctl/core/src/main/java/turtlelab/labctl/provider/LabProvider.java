@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
@@ -124,7 +125,10 @@ public final class LabProvider {
             new DataSwapAction(lab, progress).run(nodes, options.dataFrom().get());
         }
         switch (options.mode()) {
-            case NORMAL -> start(nodes);
+            case NORMAL -> {
+                start(nodes);
+                requireSoundData(nodes);
+            }
             case UNCOMPARED -> new StartAction(lab, progress, timeout).run(nodes);
             case FORCE_NEW_CLUSTER -> new ForceNewCluster(lab, progress, timeout).run(nodes);
         }
@@ -133,6 +137,7 @@ public final class LabProvider {
     /** Stops these nodes and starts them with the plan's changes. It stops none unless all could start again. */
     public void restart(List<NodeSpec> nodes, RestartPlan plan) throws InterruptedException {
         new RestartAction(lab, progress, timeout, this::start).run(nodes, plan);
+        requireSoundData(nodes);
     }
 
     /** Changes the lab's configuration, which each node applies at its next start. */
@@ -222,6 +227,22 @@ public final class LabProvider {
         var status = probe.probeRoles();
         LabDiagnosis.requireOneCluster(lab, status);
         new ClusterRecord(lab).recordIfWhole(status);
+    }
+
+    /** While time is slowed, a start gives no verdict, and a lesson may be showing how data comes to differ. */
+    private void requireSoundData(List<NodeSpec> nodes) throws InterruptedException {
+        if (lab.faultDaemon().pace() != ClockSpeed.FULL) {
+            return;
+        }
+        var status = probe.checkData(probe.probeRoles());
+        for (var report : status.reports()) {
+            if (nodes.contains(report.node()) && report.symptom().isWrongData()) {
+                progress.stage(report.node().name(), "unhealthy");
+                var failure =
+                        report.node().name() + " runs, but " + report.symptom().text();
+                throw LabException.unhealthy(diagnose(status).explain(failure));
+            }
+        }
     }
 
     private LabException explain(HealthWaiter.NotHealthyException failure) throws InterruptedException {

@@ -13,7 +13,7 @@ public record StartOptions(Mode mode, Optional<Path> dataFrom) {
 
     /** The cluster that the started nodes are meant to form. */
     public enum Mode {
-        /** They must form one cluster with the running nodes. */
+        /** They must form one cluster with the running nodes, and have its data. */
         NORMAL,
         /** They are not compared afterwards, because the caller times the start or expects a split. */
         UNCOMPARED,

@@ -2,8 +2,10 @@ package turtlelab.labctl.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import turtlelab.labctl.fixture.FakeLabFixture;
+import turtlelab.labctl.lab.RestartPlan;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.Symptom;
 
@@ -73,6 +75,20 @@ class LabProviderTest extends FakeLabFixture {
         driver.complaints.put("turtle2", 1);
         provider.start(nodes(2));
         assertThat(progress.of("turtle2")).containsExactly("starting", "waiting for a leader", "healthy", "healthy");
+    }
+
+    @Test
+    void aStartOrRestartFailsOnlyForTheNodeWhoseDataDiffers() throws Exception {
+        var normal = new StartOptions(StartOptions.Mode.NORMAL, Optional.empty());
+        var unchanged = new RestartPlan(Optional.empty(), false, false);
+        up(3);
+        kill(3);
+        driver.data("turtle3").revision = 4;
+
+        assertFails(() -> provider.start(nodes(3), normal), "turtle3 runs, but its data differs");
+        assertFails(() -> provider.restart(nodes(3), unchanged), "labctl replace turtle3");
+        provider.restart(nodes(2), unchanged);
+        assertThat(driver.running()).hasSize(3);
     }
 
     @Test

@@ -34,8 +34,13 @@ public record ClusterProbe(LiveLab lab) {
 
     /** Takes a snapshot of all nodes, in which a read has confirmed the health of these. */
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
-        var status =
-                compare(InParallel.map(lab.spec().nodes(), it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
+        return checkData(
+                compare(InParallel.map(lab.spec().nodes(), it -> nodes.contains(it) ? probe(it) : tryAskStatus(it))));
+    }
+
+    /** Marks the nodes that serve reads from wrong data. It sends requests only if the snapshot suggests some. */
+    public LabStatus checkData(LabStatus snapshot) throws InterruptedException {
+        var status = snapshot;
         if (ConsistentIndexProbe.isCalledFor(status)) {
             status = new ConsistentIndexProbe(lab).check(status);
         }

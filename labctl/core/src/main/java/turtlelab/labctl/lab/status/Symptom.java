@@ -58,6 +58,11 @@ public enum Symptom {
         return health;
     }
 
+    /** Whether it concerns the node's data, so that a successful read does not rule it out. */
+    public boolean isWrongData() {
+        return this == DIVERGED || this == DISPUTED || this == SHORT_LOG;
+    }
+
     /** A clause about the node; empty if it is healthy. */
     public String text() {
         return text;
