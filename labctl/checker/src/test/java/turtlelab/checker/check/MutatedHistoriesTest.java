@@ -39,7 +39,7 @@ class MutatedHistoriesTest {
     void aValidHistoryExercisesAndKeepsEveryGuarantee() {
         for (int seed = 0; seed < VALID.size(); seed++) {
             assertThat(new HistoryEditor(VALID.get(seed), seed).verdict().results())
-                    .as("seed %d", seed)
+                    .as("seed %d", FIRST + seed)
                     .hasSize(Guarantee.values().length)
                     .allMatch(it -> it.validity() == Validity.KEPT);
         }
@@ -58,7 +58,7 @@ class MutatedHistoriesTest {
                     .flatMap(it -> it.violations().stream());
 
             assertThat(found.map(Counterexample::kind))
-                    .as("%s, seed %d", mutation.getName(), seed)
+                    .as("%s, seed %d", mutation.getName(), FIRST + seed)
                     .contains(expected.kind());
         }
     }
@@ -82,7 +82,7 @@ class MutatedHistoriesTest {
                 history.reply(operation, OpReply.error(OpReply.Outcome.UNKNOWN, "timed out"));
             }
             assertThat(history.verdict().results())
-                    .as("seed %d", seed)
+                    .as("seed %d", FIRST + seed)
                     .noneMatch(it -> it.validity() == Validity.BROKEN);
         }
     }
@@ -99,6 +99,8 @@ class MutatedHistoriesTest {
     void anInjectedAnomalyThatLeftNoTraceIsNotKept() {
         var history = new HistoryEditor(VALID.getFirst(), 0);
         history.lines.removeIf(it -> it instanceof HistoryLine.Injected || it instanceof HistoryLine.Healed);
+        // Without their fault, the requests that have timed out during it would violate availability.
+        history.lines.removeIf(MutatedHistoriesTest::isRequestDuringOutage);
         assertThat(history.verdict().validity()).isEqualTo(Validity.KEPT);
 
         var begin = (HistoryLine.Begin) history.lines.getFirst();
@@ -107,5 +109,10 @@ class MutatedHistoriesTest {
 
         assertThat(history.verdict().validity()).isEqualTo(Validity.UNPROVED);
         assertThat(history.verdict().reason()).contains("was not detected");
+    }
+
+    private static boolean isRequestDuringOutage(HistoryLine line) {
+        return line instanceof HistoryLine.Operation operation
+                && operation.request().writes().stream().anyMatch(it -> it.key().equals(EpisodeGenerator.OUTAGE_KEY));
     }
 }
