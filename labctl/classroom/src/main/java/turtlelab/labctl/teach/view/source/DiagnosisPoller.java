@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.common.base.ChangeWaiter;
+import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.Cause;
@@ -22,12 +23,24 @@ import turtlelab.labctl.provider.LabProvider;
 final class DiagnosisPoller {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    /** A diagnosis runs commands on every machine, so back to back it would slow down overloaded nodes even more. */
+    private static final int PAUSE_FACTOR = 3;
+
+    private final Clock time;
     private final Consumer<LabEvent> listener;
+    private long nextDiagnosis;
     private boolean wasSuspect;
     private String announced = "";
 
-    DiagnosisPoller(Consumer<LabEvent> listener) {
+    /** A source of diagnoses, which contacts the nodes. */
+    interface DiagnosisSource {
+        LabDiagnosis diagnose() throws InterruptedException;
+    }
+
+    DiagnosisPoller(Clock time, Consumer<LabEvent> listener) {
+        this.time = time;
         this.listener = listener;
+        nextDiagnosis = time.nanos();
     }
 
     /**
@@ -40,12 +53,29 @@ final class DiagnosisPoller {
                 && lab.folder().creationTime().isEmpty()
                 && lab.faultDaemon().pace() == ClockSpeed.FULL
                 && provider.activeFaults().isEmpty();
-        show(
-                isSuspect && wasSuspect ? provider.diagnose(new ClusterProbe(lab).probeRoles()) : LabDiagnosis.NONE,
-                nodes);
-        boolean isNew = isSuspect && !wasSuspect;
+        return poll(isSuspect, () -> provider.diagnose(new ClusterProbe(lab).probeRoles()), nodes);
+    }
+
+    Duration poll(boolean isSuspect, DiagnosisSource source, Map<String, NodeHealthTracker> nodes)
+            throws InterruptedException {
+        boolean isLasting = isSuspect && wasSuspect;
         wasSuspect = isSuspect;
-        return isNew ? INTERVAL : ChangeWaiter.RESYNC_INTERVAL;
+        if (!isLasting) {
+            show(LabDiagnosis.NONE, nodes);
+            return isSuspect ? INTERVAL : ChangeWaiter.RESYNC_INTERVAL;
+        }
+        long began = time.nanos();
+        var untilNext = Duration.ofNanos(nextDiagnosis - began);
+        if (untilNext.isPositive()) {
+            return untilNext;
+        }
+        try {
+            show(source.diagnose(), nodes);
+        } finally {
+            nextDiagnosis =
+                    time.nanos() + time.since(began).multipliedBy(PAUSE_FACTOR).toNanos();
+        }
+        return ChangeWaiter.RESYNC_INTERVAL;
     }
 
     private static boolean isSuspect(Collection<NodeHealthTracker> nodes) {

@@ -77,7 +77,7 @@ final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.N
         always.addOnChange("members", changes.any(), MEMBERS_INTERVAL, this::pollMembers);
         always.addOnChange("split", changes.any(), SPLIT_INTERVAL, this::checkSplit);
         always.addOnChange("leases", changes.any(), LeasePoller.INTERVAL, () -> leases.poll(lab()));
-        var diagnosis = new DiagnosisPoller(journal::publish);
+        var diagnosis = new DiagnosisPoller(lab.time(), journal::publish);
         always.addOnChange(
                 "diagnosis", changes.any(), DiagnosisPoller.INTERVAL, () -> diagnosis.poll(lab(), trackers()));
     }

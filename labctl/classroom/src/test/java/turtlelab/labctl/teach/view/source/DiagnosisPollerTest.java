@@ -2,6 +2,7 @@ package turtlelab.labctl.teach.view.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ class DiagnosisPollerTest {
         var finding = new Finding(Cause.DATA_DIVERGED, true, Optional.of(node), "it differs", List.of());
         var step = new RepairStep(RepairStep.Action.REPLACE, List.of("replace", node.name()), "", RepairStep.Loss.NONE);
         var diagnosis = new LabDiagnosis(List.of(finding), List.of(step), List.of());
-        var poller = new DiagnosisPoller(notes::add);
+        var poller = new DiagnosisPoller(new RecordingClock(), notes::add);
 
         poller.show(diagnosis, nodes);
         poller.show(diagnosis, nodes);
@@ -37,5 +38,35 @@ class DiagnosisPollerTest {
 
         poller.show(LabDiagnosis.NONE, nodes);
         assertThat(states).endsWith(new LabEvent.Node(node.name(), LabEvent.Health.HEALTHY, ""));
+    }
+
+    @Test
+    void slowDiagnosesTakeAtMostAQuarterOfTheTime() throws InterruptedException {
+        assertThat(startsOfDiagnoses(Duration.ofSeconds(40), Duration.ofMinutes(6)))
+                .containsExactly(5L, 165L, 325L);
+    }
+
+    @Test
+    void aQuickDiagnosisRunsAtEveryPollButTheFirst() throws InterruptedException {
+        assertThat(startsOfDiagnoses(Duration.ofSeconds(1), Duration.ofSeconds(20)))
+                .containsExactly(5L, 11L, 17L);
+    }
+
+    /** Polls a lab whose trouble lasts for that time, and returns the second at which each diagnosis began. */
+    private static List<Long> startsOfDiagnoses(Duration cost, Duration trouble) throws InterruptedException {
+        var time = new RecordingClock();
+        long began = time.nanos();
+        var starts = new ArrayList<Long>();
+        var poller = new DiagnosisPoller(time, _ -> {});
+        DiagnosisPoller.DiagnosisSource source = () -> {
+            starts.add(time.since(began).toSeconds());
+            time.pause(cost);
+            return LabDiagnosis.NONE;
+        };
+        while (time.since(began).compareTo(trouble) < 0) {
+            var _ = poller.poll(true, source, Map.of());
+            time.pause(DiagnosisPoller.INTERVAL);
+        }
+        return starts;
     }
 }
