@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import turtlelab.common.base.Json;
+import turtlelab.common.http.HttpConnection;
 
 /** A watch on all keys of one node, through the v3 JSON gateway. */
 public final class AllKeysWatch implements AutoCloseable {
@@ -41,12 +43,17 @@ public final class AllKeysWatch implements AutoCloseable {
         }
     }
 
-    /** Begins with this revision, at the client's first URL. */
+    /** Begins with this revision, at the client's first URL. The client's timeout applies only to opening the watch. */
     public AllKeysWatch(GatewayCluster cluster, long from) throws IOException, GatewayException {
+        this(cluster, from, HttpConnection.UNLIMITED);
+    }
+
+    /** Does the same, but {@link #next} throws a {@code SocketTimeoutException} after this time without a response. */
+    public AllKeysWatch(GatewayCluster cluster, long from, Duration idleTimeout) throws IOException, GatewayException {
         var watch = new HashMap<String, Object>(GatewayJson.prefixRange(""));
         watch.put("start_revision", from);
         watch.put("fragment", true);
-        var body = cluster.stream("/v3/watch", Map.of("create_request", watch));
+        var body = cluster.stream("/v3/watch", Map.of("create_request", watch), idleTimeout);
         lines = new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 

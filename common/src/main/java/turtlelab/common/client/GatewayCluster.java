@@ -205,11 +205,12 @@ public final class GatewayCluster {
     }
 
     /** Opens a streaming call at the first URL. A stream cannot be resent, so it logs in first. */
-    InputStream stream(String path, Map<String, ?> body) throws IOException, GatewayException {
+    InputStream stream(String path, Map<String, ?> body, Duration idleTimeout) throws IOException, GatewayException {
         var url = clientUrls().getFirst();
         var login = config.credentials().login();
-        return config.http().stream(SimpleHttp.Request.postJson(url + path, Json.write(body))
-                .withToken(login.isPresent() ? logIn(url, login.get()) : ""));
+        var request = SimpleHttp.Request.postJson(url + path, Json.write(body))
+                .withToken(login.isPresent() ? logIn(url, login.get()) : "");
+        return config.http().stream(request, idleTimeout);
     }
 
     private String logIn(String url, Login login) throws IOException, GatewayException {

@@ -129,9 +129,14 @@ public record SimpleHttp(Tls tls, Duration connectTimeout, Duration timeout, int
 
     /** Opens a response whose body may pause indefinitely; the caller closes it. */
     public InputStream stream(Request request) throws IOException {
+        return stream(request, HttpConnection.UNLIMITED);
+    }
+
+    /** Opens a response whose reads time out when its body pauses for this long; the caller closes it. */
+    public InputStream stream(Request request, Duration idleTimeout) throws IOException {
         var connection = HttpConnection.open(request.url, tls, connectTimeout, timeout);
         try {
-            return connection.send(request, timeout).body(HttpConnection.UNLIMITED);
+            return connection.send(request, timeout).body(idleTimeout);
         } catch (IOException e) {
             connection.close();
             throw e;

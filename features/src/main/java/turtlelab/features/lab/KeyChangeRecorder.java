@@ -1,6 +1,7 @@
 package turtlelab.features.lab;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,9 @@ import turtlelab.labctl.lab.LiveLab;
  * delays nothing, and takes each change from the node that reports it first.
  */
 final class KeyChangeRecorder {
+    /** A machine that loses power closes no connection, so a silent watch is opened again. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
+
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     private final Supplier<LiveLab> lab;
@@ -51,20 +54,23 @@ final class KeyChangeRecorder {
     private void follow(NodeSpec node) {
         try {
             while (lab.get().spec().nodes().contains(node)) {
-                var _ = lab.get().client(node).update(this::watch);
-                lab.get().time().pause(RETRY_PAUSE);
+                var timedOut = lab.get().client(node).call(this::watch);
+                if (!timedOut.toOptional().orElse(false)) {
+                    lab.get().time().pause(RETRY_PAUSE);
+                }
             }
         } catch (InterruptedException _) {
             return;
         }
     }
 
-    private void watch(GatewayCluster node) throws IOException, GatewayException {
+    /** Records changes until the watch ends, and returns whether it ended by a timeout. */
+    private boolean watch(GatewayCluster node) throws IOException, GatewayException {
         if (nextRevision() == 1) {
             skipTo(node.status().revision());
         }
-        try (var watch =
-                new AllKeysWatch(new GatewayCluster(node.config().withTimeout(IDLE_TIMEOUT)), nextRevision())) {
+        var patient = new GatewayCluster(node.config().withTimeout(IDLE_TIMEOUT));
+        try (var watch = new AllKeysWatch(patient, nextRevision(), IDLE_TIMEOUT)) {
             long current = 0;
             long position = 0;
             while (!Thread.currentThread().isInterrupted()) {
@@ -74,11 +80,14 @@ final class KeyChangeRecorder {
                     record(change, position);
                 }
             }
+        } catch (SocketTimeoutException _) {
+            return true;
         } catch (AllKeysWatch.CanceledException e) {
             if (skipTo(e.compacted() - 1)) {
                 timeline.add("changes of keys before revision %d were compacted unseen".formatted(e.compacted()));
             }
         }
+        return false;
     }
 
     private synchronized long nextRevision() {

@@ -71,9 +71,9 @@ final class WatchOutage extends ClientOutage {
     /** Returns the revision of the first such change, or 0 if none comes in time. */
     private long findWatchedChange(GatewayCluster node, long after, Deadline deadline)
             throws IOException, GatewayException {
-        var patient =
-                new GatewayCluster(node.config().withTimeout(context.options().timeout()));
-        try (var changes = new AllKeysWatch(patient, after + 1)) {
+        var timeout = context.options().timeout();
+        var patient = new GatewayCluster(node.config().withTimeout(timeout));
+        try (var changes = new AllKeysWatch(patient, after + 1, timeout)) {
             while (!deadline.isOver()) {
                 for (var change : changes.next()) {
                     if (watches.isEmpty()
