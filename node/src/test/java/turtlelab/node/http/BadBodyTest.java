@@ -2,11 +2,14 @@ package turtlelab.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 
-/** Tests malformed request bodies, and bodies that compete for memory. */
+/** Tests malformed and late request bodies, and bodies that compete for memory. */
 class BadBodyTest {
     private static final String HEAD = "POST /v3/kv/put HTTP/1.1\r\nHost: test\r\n";
 
@@ -84,6 +87,42 @@ class BadBodyTest {
         }
     }
 
+    /** A client that is not told would send its next request into the closed connection. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET /version",
+                "GET /health",
+                "POST /metrics",
+                "POST /v3/none",
+                "POST /v3/watch",
+                "POST /v3/lock/lock"
+            })
+    void aResponseBeforeTheBodyAnnouncesTheEndOfTheConnection(String methodAndPath) throws Exception {
+        for (var framing : List.of("Content-Length: 2", "Transfer-Encoding: chunked")) {
+            var head = methodAndPath + " HTTP/1.1\r\nHost: test\r\nGrpc-Timeout: x\r\n" + framing + "\r\n\r\n";
+            try (var client = client(head)) {
+                assertThat(headLines(client)).as(framing).contains("Connection: close");
+            }
+        }
+    }
+
+    @Test
+    void aStreamThatIsRefusedInTheMiddleOfItsBodyAnnouncesTheEndOfTheConnection() throws Exception {
+        try (var client = client("POST /v3/watch HTTP/1.1\r\nHost: test\r\nContent-Length: 100\r\n\r\n{]")) {
+            assertThat(headLines(client)).contains("Connection: close");
+        }
+    }
+
+    @Test
+    void aStreamWithAnOpenBodyKeepsItsConnectionAndItsChunks() throws Exception {
+        var create = "{\"create_request\":{\"key\":\"YQ==\"}}";
+        var request = "POST /v3/watch HTTP/1.1\r\nHost: test\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n";
+        try (var client = client(request.formatted(create.length(), create))) {
+            assertThat(headLines(client)).contains("Transfer-Encoding: chunked").doesNotContain("Connection: close");
+        }
+    }
+
     private int putValueOf(int characters) throws Exception {
         var put = "{\"key\":\"YQ==\",\"value\":\"" + "A".repeat(characters) + "\"}";
         return TestHttpResponse.of("POST", port.url() + "/v3/kv/put", put).status();
@@ -97,12 +136,14 @@ class BadBodyTest {
     }
 
     private static String statusLine(Socket client) throws IOException {
-        var line = new StringBuilder();
-        int next = client.getInputStream().read();
-        while (next >= 0 && next != '\r') {
-            line.append((char) next);
-            next = client.getInputStream().read();
-        }
-        return line.toString();
+        return String.valueOf(reader(client).readLine());
+    }
+
+    private static List<String> headLines(Socket client) throws IOException {
+        return reader(client).lines().takeWhile(line -> !line.isEmpty()).toList();
+    }
+
+    private static BufferedReader reader(Socket client) throws IOException {
+        return new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
     }
 }

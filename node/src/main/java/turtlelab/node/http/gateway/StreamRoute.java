@@ -50,10 +50,14 @@ final class StreamRoute {
             write(json);
         }
 
+        /** A refusal is not flushed, so that Jetty can still announce the end of a connection with an unread body. */
         @Override
         public void fail(int httpStatus, String json) throws IOException {
-            http.status(httpStatus);
-            print(json);
+            if (http.res().isCommitted()) {
+                print(json);
+            } else {
+                http.status(httpStatus).result(json.getBytes(StandardCharsets.UTF_8));
+            }
         }
 
         /**

@@ -14,6 +14,7 @@ final class GoHttpCompatibility implements HttpConfiguration.Customizer {
     @Override
     public Request customize(Request request, HttpFields.Mutable responseHeaders) {
         request.addHttpStreamWrapper(SpacedType::new);
+        UnreadBodyStream.addTo(request);
         return KNOWN_METHODS.contains(request.getMethod()) ? request : new UnknownMethod(request);
     }
 
