@@ -146,7 +146,8 @@ class LabctlTestIT {
     @Tag(LongTags.EXTENDED)
     void theStarterFeaturePasses() throws Exception {
         assertThat(lab.script("labctl test --init; labctl test --strict --fail-on-warning --no-html starter.feature"))
-                .contains("5 passed", "1 compacted watch");
+                .contains("5 passed")
+                .containsPattern("[1-9][0-9]* compacted watch"); // the starter's loop meets one in every round
         assertThat(lab.run("test --init").output()).contains("already exists");
     }
 
