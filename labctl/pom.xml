@@ -178,9 +178,10 @@
                 </unzip>
                 <javac srcdir="${work}" destdir="${work}" release="17" encoding="UTF-8" debug="true"
                        nowarn="true" includeantruntime="false"/>
-                <sync todir="${project.build.outputDirectory}/picocli">
+                <!-- Ant's sync would touch the folder, and every build would recompile the modules after this one. -->
+                <copy todir="${project.build.outputDirectory}/picocli">
                   <fileset dir="${work}/picocli" includes="*.class"/>
-                </sync>
+                </copy>
               </target>
             </configuration>
           </execution>
