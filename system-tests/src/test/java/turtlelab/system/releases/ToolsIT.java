@@ -174,6 +174,15 @@ class ToolsIT {
     }
 
     @Test
+    void aFolderWithoutTheReleaseIsRefusedBeforeAnyDownload() throws Exception {
+        publish("", "");
+        lab.script("touch release/SHA256SUMS release/kube-apiserver.sha256");
+
+        assertRefused("tools install etcd --from release", "release has no " + ARCHIVE);
+        assertRefused("tools install kubernetes --from release", "release has no kube-apiserver");
+    }
+
+    @Test
     void aBadDownloadLeavesNothing() throws Exception {
         publish("", "");
         assertRefused("tools install etcd@3.5.99 --yes", "check the version");

@@ -71,6 +71,10 @@ public record ToolInstaller(Map<String, String> environment, StdStreams streams,
         }
         var found =
                 (Files.isDirectory(local) ? local.resolve(Path.of(file.path()).getFileName()) : local).toAbsolutePath();
+        if (!Files.exists(found)) {
+            throw LabException.invalid("%s has no %s: copy that file of the release there, or name another folder"
+                    .formatted(source, found.getFileName()));
+        }
         var checksums = found.resolveSibling(Path.of(file.checksums()).getFileName());
         return List.of(
                 found.toString(),
