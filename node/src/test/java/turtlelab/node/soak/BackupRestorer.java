@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import turtlelab.api.SnapshotRequest;
 import turtlelab.node.app.snapshot.NodeSnapshotCommand;
 import turtlelab.node.soak.client.SoakClients;
-import turtlelab.node.soak.cluster.MemberDump;
 import turtlelab.node.soak.cluster.SoakCluster;
 import turtlelab.node.soak.cluster.SoakMember;
 import turtlelab.node.soak.cluster.SoakViolationException;
@@ -40,7 +39,7 @@ final class BackupRestorer {
      */
     String restore(SoakMember of) throws SoakViolationException, IOException, InterruptedException {
         soakCluster.startAll();
-        long index = MemberDump.of(of).index();
+        long index = of.v2Index();
         save(of);
         TimeUnit.MILLISECONDS.sleep(LOST_WRITES_MILLIS);
         clients.pause();

@@ -52,9 +52,8 @@ public record MemberDump(
         var range = soakMember.kv().range(all.build());
         range.getKvsList().forEach(pair -> keys.put(pair.getKey().toStringUtf8(), SoakKeyState.of(pair)));
         addV2(soakMember, keys);
-        var index = soakMember.node().header("/v2/keys/", "X-Etcd-Index").orElse("0");
         return new MemberDump(
-                soakMember.name(), range.getHeader().getRevision(), Long.parseLong(index), keys, rest(soakMember));
+                soakMember.name(), range.getHeader().getRevision(), soakMember.v2Index(), keys, rest(soakMember));
     }
 
     private static void addV2(SoakMember soakMember, SortedMap<String, SoakKeyState> keys)

@@ -98,6 +98,10 @@ public final class SoakMember implements AutoCloseable {
                 .withDeadlineAfter(MAINTENANCE_SECONDS, TimeUnit.SECONDS);
     }
 
+    public long v2Index() throws IOException, InterruptedException {
+        return Long.parseLong(node.header("/v2/keys/", "X-Etcd-Index").orElse("0"));
+    }
+
     /** Whether it was started and not stopped since. The only thread-safe method. */
     public boolean isUp() {
         return process != null;
