@@ -70,6 +70,7 @@ final class HttpApi {
 
     /** Adds all routes. The module's come first, because they are requested most often. */
     void addTo(JavalinConfig config, RouteModule module) {
+        config.routes.before(HttpApi::discardIgnoredBody);
         config.routes.before(this::preprocess);
         module.register(config.routes);
         addTo(config.routes);
@@ -115,6 +116,16 @@ final class HttpApi {
                         "grpc-message",
                         "gRPC needs HTTP/2, but this call came over HTTP/1;"
                                 + " a proxy must offer only h2 in ALPN, or pass TCP through");
+    }
+
+    private static void discardIgnoredBody(Context request) {
+        var method = request.method();
+        var path = request.path();
+        boolean isV2Write =
+                path.startsWith("/v2") && (method.equals(HandlerType.POST) || method.equals(HandlerType.PUT));
+        if (!isV2Write && !path.startsWith("/v3")) {
+            BodyReader.discard(request);
+        }
     }
 
     private void rejectIgnoredCommonName(Context request) {

@@ -89,21 +89,35 @@ class BadBodyTest {
 
     /** A client that is not told would send its next request into the closed connection. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "GET /version",
-                "GET /health",
-                "POST /metrics",
-                "POST /v3/none",
-                "POST /v3/watch",
-                "POST /v3/lock/lock"
-            })
+    @ValueSource(strings = {"POST /v3/none", "POST /v3/watch", "POST /v3/lock/lock"})
     void aResponseBeforeTheBodyAnnouncesTheEndOfTheConnection(String methodAndPath) throws Exception {
         for (var framing : List.of("Content-Length: 2", "Transfer-Encoding: chunked")) {
             var head = methodAndPath + " HTTP/1.1\r\nHost: test\r\nGrpc-Timeout: x\r\n" + framing + "\r\n\r\n";
             try (var client = client(head)) {
                 assertThat(headLines(client)).as(framing).contains("Connection: close");
             }
+        }
+    }
+
+    /** The rest of the body would reset a closed connection, and the client would lose the response. */
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /version", "GET /metrics", "POST /metrics", "DELETE /v2/keys/a", "GET /v2/keys/a"})
+    void anIgnoredBodyIsAwaitedAndKeepsTheConnection(String methodAndPath) throws Exception {
+        var head = methodAndPath + " HTTP/1.1\r\nHost: test\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n";
+        try (var client = client(head)) {
+            assertThat(headLines(client)).as("the node reads the body").contains("HTTP/1.1 100 Continue");
+
+            client.getOutputStream().write(new byte[2]);
+
+            assertThat(headLines(client)).isNotEmpty().doesNotContain("Connection: close");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Content-Length: 300000\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\nZZZ\r\n"})
+    void anIgnoredBodyThatIsLongOrBrokenEndsTheConnection(String framing) throws Exception {
+        try (var client = client("GET /version HTTP/1.1\r\nHost: test\r\n" + framing)) {
+            assertThat(headLines(client)).contains("HTTP/1.1 200 OK", "Connection: close");
         }
     }
 

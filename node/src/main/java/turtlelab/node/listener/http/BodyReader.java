@@ -39,6 +39,9 @@ public final class BodyReader {
     /** Parsing copies a body. */
     private static final int COPIES = 2;
 
+    /** Go's limit for reading a body that the route ignores. */
+    private static final int MAX_DISCARDED_BYTES = 256 * 1024;
+
     private static final Duration RECHECK_INTERVAL = Duration.ofMillis(100);
 
     private final RequestBudget requests;
@@ -68,6 +71,26 @@ public final class BodyReader {
         try (var upload = request.appData(KEY).new Upload(request)) {
             return upload.read(maxBytes);
         }
+    }
+
+    /**
+     * Waits for a body that no route will read. Jetty would close the connection after the response, and the rest of
+     * the body would then reset it, with the part of the response that is still unsent.
+     */
+    public static void discard(Context request) {
+        long length = request.req().getContentLengthLong();
+        boolean hasBody = length > 0 || request.header("Transfer-Encoding") != null;
+        if (!hasBody || length > MAX_DISCARDED_BYTES) {
+            return;
+        }
+        try {
+            if (read(request, MAX_DISCARDED_BYTES + 1).length > MAX_DISCARDED_BYTES) {
+                request.header("Connection", "close");
+            }
+        } catch (IOException _) {
+            request.header("Connection", "close"); // The response does not depend on this body.
+        }
+        release(request);
     }
 
     /** Releases the memory of a handled request. Call it before a response that may have to wait for its client. */
