@@ -22,7 +22,8 @@ Feature: Leases
 
     Scenario: The leader is killed
       Given a healthy lab of 3 turtles
-      And Ada has put "room/1" and "room/2" under a lease of 8 seconds
+      # The TTL leaves time for the kill, which can take seconds in a container or a VM.
+      And Ada has put "room/1" and "room/2" under a lease of 12 seconds
       When the leader is killed
       Then for 7 seconds "room/1" and "room/2" exist
       And within 20 seconds "room/1" and "room/2" are gone together
