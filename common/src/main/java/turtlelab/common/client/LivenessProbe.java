@@ -2,13 +2,16 @@ package turtlelab.common.client;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.MalformedURLException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.ProbedHealth.State;
@@ -48,13 +51,14 @@ public record LivenessProbe(Clock clock, ClientConfig config) {
             return new ProbedHealth(State.ALIVE, "answers and knows a leader", clock.since(begin));
         }
         boolean conclusive = !member.peerUrls().isEmpty();
+        boolean hasCertificate = !config.credentials().peerTls().equals(Tls.NONE);
         var reasons = new ArrayList<String>();
         for (var url : member.peerUrls()) {
             try {
                 config.peerPort(url).probe();
                 return new ProbedHealth(State.UNKNOWN, "listens for peers; " + problem, clock.since(begin));
             } catch (IOException e) {
-                conclusive &= isConclusive(url, e);
+                conclusive &= isConclusive(url, e, hasCertificate);
                 reasons.add(url + ": " + TlsErrors.describe(e).orElse(IoErrors.describe(e)));
             }
         }
@@ -62,14 +66,22 @@ public record LivenessProbe(Clock clock, ClientConfig config) {
                 conclusive ? State.DEAD : State.UNKNOWN, String.join("; ", reasons), clock.since(begin));
     }
 
-    /** Name resolution, routing and TLS errors are inconclusive: the fault may be local. */
-    private boolean isConclusive(String url, IOException failure) {
-        if (Tls.isHttps(url)) { // a rejected certificate may show as nothing but a closed connection
-            return !config.credentials().peerTls().equals(Tls.NONE)
-                    && (failure instanceof ConnectException || failure instanceof SocketTimeoutException);
-        }
-        return Stream.of("no such host", "no route", "is unreachable", "not an HTTP address")
-                .noneMatch(IoErrors.describe(failure)::contains);
+    /**
+     * Whether this failure shows that nothing listens. "No route to host" does, because it is the error for a machine
+     * of the same network that is off. Errors of name resolution and TLS, and an unreachable network, may have a local
+     * cause.
+     */
+    static boolean isConclusive(String url, IOException failure, boolean hasCertificate) {
+        boolean secure = Tls.isHttps(url);
+        return switch (failure) {
+            case ConnectException _, SocketTimeoutException _, NoRouteToHostException _ -> hasCertificate || !secure;
+            case UnknownHostException _, MalformedURLException _ -> false;
+            // The JDK has no exception type for an unreachable network.
+            case SocketException e when String.valueOf(e.getMessage()).contains("is unreachable") -> false;
+            // A forwarded port closes the connection if its target is down, but so does a server that rejects our
+            // certificate.
+            default -> !secure;
+        };
     }
 
     /** The reason why it reports no leader; empty if it reports one. */

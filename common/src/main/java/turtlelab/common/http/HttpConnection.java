@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.MalformedURLException;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
@@ -87,7 +88,7 @@ public final class HttpConnection implements AutoCloseable {
         if (given.host().isEmpty()
                 || given.port() > 0xffff
                 || !String.valueOf(uri.getScheme()).matches("(?i)https?")) {
-            throw new IOException("not an HTTP address: " + url);
+            throw new MalformedURLException("not an HTTP address: " + url);
         }
         int standard = Tls.isHttps(url) ? 443 : 80;
         return new UrlAuthority(given.host().replaceAll("[\\[\\]]", ""), given.port() < 0 ? standard : given.port());
@@ -96,8 +97,8 @@ public final class HttpConnection implements AutoCloseable {
     private static URI parse(String url) throws IOException {
         try {
             return new URI(new URI(url).toASCIIString());
-        } catch (URISyntaxException e) {
-            throw new IOException("not an HTTP address: " + url, e);
+        } catch (URISyntaxException _) {
+            throw new MalformedURLException("not an HTTP address: " + url);
         }
     }
 

@@ -176,9 +176,10 @@ final class FreshJoin {
                 continue;
             }
             if (!probed.health().dead()) {
-                var message = "the member %s is running at %s (%s): choose another %s"
+                var message = "the member %s %s running at %s (%s): choose another %s"
                         .formatted(
                                 member.displayName(),
+                                probed.health().alive() ? "is" : "may still be",
                                 String.join(",", member.peerUrls()),
                                 probed.health().reason(),
                                 sameUrl ? "address" : "name");

@@ -340,6 +340,17 @@ class JoinerTest {
     }
 
     @Test
+    void aMemberThatCannotBeProbedIsNotSaidToRun() throws InterruptedException {
+        bootstrap(3);
+        clusterSize = 5;
+        cluster.requireTls(2);
+        assertThat(refused(join(4, "n2", JoinStrategy.REPLACE), Kind.USAGE))
+                .startsWith("the member n2 may still be running at https://")
+                .contains("connection refused", "choose another name");
+        assertThat(cluster.changes).isEmpty();
+    }
+
+    @Test
     void anotherJoinerIsWaitedForAndAnAbandonedLockTakenOver() throws InterruptedException {
         bootstrap(3);
         clusterSize = 5;
