@@ -55,7 +55,8 @@ steps:
       - labctl ctl get before
       - labctl ctl get last
     alternative:
-      - labctl kill turtle3
+      # Not `kill`: etcd 3.4 would then drop the key from its log, and new members would lack it.
+      - labctl stop
       - labctl start turtle3 --force-new-cluster
       - etcdctl --endpoints {turtle3} get "" --prefix
     wrong:
