@@ -141,6 +141,9 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
 
     /** A node that lost its votes or log entries must not vote, so it rejoins as a new member. */
     private void replace(List<NodeSpec> nodes, EffectiveFaults rest) throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
+        }
         for (var node : nodes) {
             for (var other : rest.faults()) {
                 if (other.touches(node.name()) && (stops(other.kind()) || rest.cutsLinks(other))) {
@@ -149,7 +152,13 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
                 }
             }
         }
-        new ReplaceAction(lab, progress, FaultActions.startTimeout(lab)).run(nodes);
+        var action = new ReplaceAction(lab, progress, FaultActions.startTimeout(lab));
+        action.run(nodes);
+        try {
+            action.requireEqualKeys(nodes);
+        } catch (LabException e) { // The fault has ended, and to heal it again would give the same keys.
+            progress.note(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Whether the user has ended it by `start`, `resume` or by replacing the member. */

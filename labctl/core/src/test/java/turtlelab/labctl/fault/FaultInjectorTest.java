@@ -117,6 +117,17 @@ class FaultInjectorTest extends FakeLabFixture {
     }
 
     @Test
+    void healingAWipeReportsAReplacementWithOtherKeys() throws Exception {
+        up(3);
+        inject("wipe turtle3");
+        driver.cluster().replayedHash = 2;
+        provider.faults().heal(_ -> true);
+
+        assertThat(output()).contains("turtle3 was replaced, but has other keys");
+        assertThat(diagnosis()).contains("restart --from turtle1");
+    }
+
+    @Test
     void aNewClusterEndsOnlyTheDamage() throws Exception {
         up(3);
         var other = inject("dns-slow");

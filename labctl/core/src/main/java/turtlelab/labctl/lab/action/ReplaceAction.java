@@ -92,10 +92,14 @@ public final class ReplaceAction {
     public void requireEqualKeys(List<NodeSpec> nodes) throws InterruptedException {
         var probe = new ClusterProbe(lab);
         var roles = probe.probeRoles();
-        var status = probe.compareHashes(roles).applyTo(roles);
+        var hashes = probe.compareHashes(roles);
+        var status = hashes.applyTo(roles);
         new ClusterRecord(lab).recordIfWhole(status);
+        boolean differ = status.reports().stream()
+                .anyMatch(it -> it.symptom() == Symptom.DIVERGED || it.symptom() == Symptom.DISPUTED);
         for (var node : nodes) {
-            if (status.report(node).symptom() == Symptom.DIVERGED) {
+            // The replaced nodes may be half or more of the members, so a majority for their keys proves nothing.
+            if (status.report(node).symptom() == Symptom.DIVERGED || (differ && hashes.differsFromRest(node, nodes))) {
                 status.member(node).ifPresent(it -> new ClusterRecord(lab).recordDiverged(it.member()));
                 throw LabException.unhealthy(
                         LabDiagnosis.of(lab, status).explain(node.name() + " was replaced, but has other keys"));

@@ -35,7 +35,7 @@ final class CauseFinder {
         }
         status.split().ifPresent(it -> findings.add(Finding.of(Cause.FOREIGN_DATA, it.cause())));
         status.members().forEach(it -> examineMember(it, evidence).ifPresent(findings::add));
-        if (evidence.hasReplacementDiverged()) {
+        if (evidence.divergedReplacement().isPresent()) {
             findings.add(Finding.of(
                     Cause.DATA_DIVERGED,
                     "a new member differs too, so the Raft log does not match the other members' databases"));

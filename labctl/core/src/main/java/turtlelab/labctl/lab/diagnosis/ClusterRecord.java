@@ -1,11 +1,15 @@
 package turtlelab.labctl.lab.diagnosis;
 
 import java.util.Optional;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
 
 /** What a lab remembers of its cluster, because no snapshot can show it later. */
 public record ClusterRecord(LiveLab lab) {
@@ -48,11 +52,23 @@ public record ClusterRecord(LiveLab lab) {
         lab.folder().save(DIVERGED, member.hex());
     }
 
-    /** Whether such a member is still there, and still differs. */
-    boolean hasDiverged(LabStatus status) {
+    /** The node of such a member, if it is still there and still differs. */
+    Optional<NodeSpec> findDiverged(LabStatus status) {
         var id = lab.folder().saved(DIVERGED).orElse("");
         return status.members().stream()
-                .anyMatch(it ->
-                        it.health() == NodeHealth.CORRUPT && it.member().hex().equals(id));
+                .filter(it -> it.member().hex().equals(id))
+                .flatMap(it -> it.node().stream())
+                .filter(it -> differs(status.report(it), status))
+                .findFirst();
+    }
+
+    /** If the new members are the majority, it is an old one with a higher revision that counts as corrupt. */
+    private static boolean differs(NodeReport replacement, LabStatus status) {
+        long revision = replacement.status().map(NodeStatus::revision).orElse(Long.MAX_VALUE);
+        return replacement.health() == NodeHealth.CORRUPT
+                || status.reports().stream()
+                        .filter(it -> it.symptom() == Symptom.DIVERGED)
+                        .flatMap(it -> it.status().stream())
+                        .anyMatch(it -> it.revision() > revision);
     }
 }

@@ -17,7 +17,7 @@ import turtlelab.labctl.lab.status.MemberReport;
  *
  * @param certificates those of a lab with TLS
  * @param hashesAgree whether all members are known to have the same keys
- * @param hasReplacementDiverged whether a member has differed since it was replaced
+ * @param divergedReplacement a node that has differed from the older members since it was replaced
  * @param isNewMinority whether the member list is that of a new cluster, which most nodes were never part of
  * @param next the node that {@code labctl add} would create, if a member waits at its address
  */
@@ -28,7 +28,7 @@ record Evidence(
         LabConditions conditions,
         boolean isRelayDown,
         boolean hashesAgree,
-        boolean hasReplacementDiverged,
+        Optional<NodeSpec> divergedReplacement,
         boolean isNewMinority,
         Optional<NextNode> next) {
 

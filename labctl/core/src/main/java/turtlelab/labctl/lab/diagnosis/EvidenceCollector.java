@@ -47,7 +47,7 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 conditions,
                 status.hasRunningNode() && lab.faultDaemon().hasDied(),
                 hashes.showsAgreement(status),
-                new ClusterRecord(lab).hasDiverged(status),
+                new ClusterRecord(lab).findDiverged(status),
                 new ClusterRecord(lab).isNewMinority(status),
                 findNextNode(status));
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Action;
@@ -12,6 +13,7 @@ import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
 
 /**
  * The part of the plan for a cluster that cannot regain its quorum. It goes on with the highest revision.
@@ -26,10 +28,8 @@ record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
     List<RepairStep> plan() {
         var status = evidence.status();
         if (evidence.hasQuorumWithout(unusable)) {
-            var source = status.reports().stream()
-                    .filter(it -> !unusable.contains(it.node()))
-                    .max(Comparator.comparingLong(this::revisionOf));
-            return evidence.hasReplacementDiverged() && source.isPresent() ? List.of(restore(source.get())) : List.of();
+            return evidence.divergedReplacement().flatMap(this::findSource).map(this::restore).stream()
+                    .toList();
         }
         if (status.voters().hasQuorum() && status.otherMembers().stream().anyMatch(it -> !status.runs(it))) {
             return List.of(); // A node whose keys differ still votes, so the absent members can be dealt with first.
@@ -53,6 +53,14 @@ record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
             return forceNewCluster(survivor.get());
         }
         return List.of(revisionOf(newest) > 0 ? restore(newest) : beginAgain());
+    }
+
+    /** The newest of the members whose keys this replacement has not received, whether or not they are the majority. */
+    private Optional<NodeReport> findSource(NodeSpec replacement) {
+        boolean isOutvoted = unusable.contains(replacement);
+        return evidence.status().reports().stream()
+                .filter(it -> isOutvoted ? !unusable.contains(it.node()) : it.symptom() == Symptom.DIVERGED)
+                .max(Comparator.comparingLong(this::revisionOf));
     }
 
     static RepairStep addNextNode(Evidence.NextNode next) {

@@ -91,6 +91,13 @@ public record HashComparison(Map<NodeSpec, KeyHash> hashes) {
                         && Set.copyOf(hashes.values()).size() == 1);
     }
 
+    /** Whether this node has told a hash that no node outside its group has. */
+    public boolean differsFromRest(NodeSpec node, List<NodeSpec> group) {
+        var rest = new HashMap<>(hashes);
+        group.forEach(rest::remove);
+        return hashes.containsKey(node) && !rest.containsValue(hashes.get(node));
+    }
+
     /** A hash depends on the last compaction, and versions of etcd differ in what a compaction leaves. */
     private boolean isConclusive(List<NodeReport> reports) {
         var compactions = reports.stream()

@@ -135,6 +135,34 @@ class ReplaceActionTest extends FakeLabFixture {
     }
 
     @Test
+    void aReplacementThatDiffersFromTheOnlyOtherMemberIsNoSuccess() throws Exception {
+        up(2);
+        driver.cluster().replayedHash = 2;
+        assertFails(() -> replace(2), "has other keys", "no majority agrees", "restart --from turtle1");
+    }
+
+    @Test
+    void replacementsThatLackKeysDoNotOutvoteTheirSource() throws Exception {
+        up(3);
+        provider.stop(all());
+        new ForceNewCluster(lab, progress, Duration.ofSeconds(1)).run(nodes(3));
+        driver.data("turtle3").hash = 2;
+        driver.data("turtle3").revision++;
+
+        assertFails(() -> replace(1, 2), "turtle1 was replaced, but has other keys", "restart --from turtle3");
+        assertThat(diagnosis()).contains("restart --from turtle3").doesNotContain("replace turtle3");
+    }
+
+    @Test
+    void aReplacementIsNotBlamedForADisputeAmongTheOthers() throws Exception {
+        up(4);
+        driver.data("turtle2").hash = 2;
+        driver.data("turtle3").hash = 3;
+        replace(4);
+        assertThat(diagnosis()).contains("no majority agrees");
+    }
+
+    @Test
     void aCopyIsStoppedBeforeAnyMemberIsRemoved() throws Exception {
         up(3);
         startOnCopy(2, 3);

@@ -233,7 +233,15 @@ final class DiagnosisTable {
                         "restart --from turtle1 (last-writes)",
                         it -> {
                             it.node(3).show(Symptom.DIVERGED).revision = 1;
-                            it.hasReplacementDiverged = true;
+                            it.divergedReplacement = Optional.of(it.node(3).spec);
+                        }),
+                new Row(
+                        "replacements that differ and are the majority",
+                        "3:data-diverged data-diverged",
+                        "restart --from turtle3 (last-writes)",
+                        it -> {
+                            it.node(3).show(Symptom.DIVERGED).revision = 1000;
+                            it.divergedReplacement = Optional.of(it.node(1).spec);
                         }),
                 new Row(
                         "a wiped node",

@@ -143,7 +143,7 @@ class DiagnosisWordingTest {
     @Test
     void aRestoreNeverBeginsWithTheMemberThatDiffers() throws Exception {
         third.show(Symptom.DIVERGED).revision = 99;
-        lab.hasReplacementDiverged = true;
+        lab.divergedReplacement = Optional.of(third.spec);
         assertThat(text()).contains("--from turtle1");
     }
 

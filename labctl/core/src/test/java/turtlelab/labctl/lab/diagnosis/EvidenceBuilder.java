@@ -29,7 +29,7 @@ final class EvidenceBuilder {
     LabConditions conditions = LabConditions.NONE;
     boolean isRelayDown;
     boolean isNewMinority;
-    boolean hasReplacementDiverged;
+    Optional<NodeSpec> divergedReplacement = Optional.empty();
     boolean hashesAgree = true;
     Optional<Evidence.NextNode> next = Optional.empty();
 
@@ -187,7 +187,7 @@ final class EvidenceBuilder {
                 conditions,
                 isRelayDown,
                 hashesAgree,
-                hasReplacementDiverged,
+                divergedReplacement,
                 isNewMinority,
                 next);
     }
