@@ -147,7 +147,7 @@ class ReplaceActionTest extends FakeLabFixture {
         provider.stop(all());
         new ForceNewCluster(lab, progress, Duration.ofSeconds(1)).run(nodes(3));
         driver.data("turtle3").hash = 2;
-        driver.data("turtle3").revision++;
+        driver.data("turtle3").revision = driver.data("turtle1").revision + 1;
 
         assertFails(() -> replace(1, 2), "turtle1 was replaced, but has other keys", "restart --from turtle3");
         assertThat(diagnosis()).contains("restart --from turtle3").doesNotContain("replace turtle3");
