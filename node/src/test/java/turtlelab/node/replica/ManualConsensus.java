@@ -1,5 +1,7 @@
 package turtlelab.node.replica;
 
+import static turtlelab.common.fixture.Eventually.eventually;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +30,20 @@ final class ManualConsensus implements Consensus {
         return reads.size();
     }
 
-    synchronized ReadCallback read(int number) {
-        return reads.get(number);
+    /** Waits for that read, because the replica's timer may submit it instead of the caller's thread. */
+    ReadCallback read(int number) {
+        eventually("read " + number + " is submitted", this::readCount, it -> it > number);
+        synchronized (this) {
+            return reads.get(number);
+        }
     }
 
-    synchronized Proposed proposal(int number) {
-        return proposals.get(number);
+    /** Waits for that proposal, for the same reason. */
+    Proposed proposal(int number) {
+        eventually("proposal " + number + " is submitted", this::proposed, it -> it > number);
+        synchronized (this) {
+            return proposals.get(number);
+        }
     }
 
     @Override
