@@ -19,6 +19,7 @@ import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.lab.status.Symptom;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -146,7 +147,9 @@ public final class HealthWaiter {
         switch (report.health()) {
             case STOPPED, UNPROVISIONED, UNSTARTED, REMOVED -> progress.stage(name, "exited");
             case HEALTHY -> progress.stage(name, "healthy");
-            case UNHEALTHY -> progress.stage(name, "waiting for a leader");
+            case UNHEALTHY ->
+                progress.stage(
+                        name, report.symptom() == Symptom.CORRUPT_ALARM ? report.reason() : "waiting for a leader");
             case CORRUPT ->
                 throw new NotHealthyException(LabException.Kind.UNHEALTHY, name + " runs, but " + report.reason());
             case UNREACHABLE -> progress.stage(name, "starting");
@@ -203,18 +206,18 @@ public final class HealthWaiter {
         return error.isEmpty() ? lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()) : error;
     }
 
-    private LabException timedOut(LabStatus probe) {
+    private LabException timedOut(LabStatus probe) throws InterruptedException {
         var why = probe.reports().stream().map(this::explain).collect(Collectors.joining(System.lineSeparator()));
         return new NotHealthyException(
                 LabException.Kind.UNHEALTHY,
-                "the cluster is not healthy after %d s:%n%s%s"
-                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
+                "the cluster is not healthy after %d s:%n%s%s".formatted(timeout.toSeconds(), quorumShortfall(), why));
     }
 
-    /** Members outside the lab count towards quorum too, and labctl does not start them. */
-    private String quorumShortfall(LabStatus probe) {
-        var responding = probe.reports().stream()
-                .filter(it -> RESPONDING.contains(it.health()))
+    /** All members that respond count: also those that were not awaited, have wrong data, or are outside the lab. */
+    private String quorumShortfall() throws InterruptedException {
+        var all = new ClusterProbe(lab).probeHealth(lab.spec().nodes());
+        var responding = all.reports().stream()
+                .filter(it -> RESPONDING.contains(it.health()) || it.health() == NodeHealth.CORRUPT)
                 .map(NodeReport::node)
                 .toList();
         return responding.stream()

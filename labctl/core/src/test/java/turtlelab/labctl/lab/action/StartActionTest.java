@@ -168,6 +168,25 @@ class StartActionTest {
     }
 
     @Test
+    void nodesThatAlreadyRunCountTowardTheQuorum() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        start(List.of("turtle1", "turtle2"));
+        driver.complaints.put("turtle3", Integer.MAX_VALUE);
+        assertThatThrownBy(() -> start(List.of("turtle3")))
+                .hasMessageContaining("not healthy after 5 s")
+                .hasMessageNotContaining("a quorum needs");
+    }
+
+    @Test
+    void anAlarmIsNotShownAsAMissingLeader() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        start(List.of("turtle1", "turtle2"));
+        driver.cluster().corrupt.add(1L);
+        assertThatThrownBy(() -> start(List.of("turtle3"))).hasMessageContaining("the CORRUPT alarm is raised");
+        assertThat(progress.of("turtle3")).containsOnly("starting", "the CORRUPT alarm is raised");
+    }
+
+    @Test
     void aNodeThatExitsAsANonMemberIsReportedWithTheFix() throws InterruptedException {
         var nodes = List.of("turtle1", "turtle2", "turtle3");
         provision("turtle1", "turtle2", "turtle3");
