@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.Json;
 
@@ -16,8 +16,9 @@ import turtlelab.common.base.Json;
  *
  * @param pids the process of each running node, by the node's number
  * @param answers what each node that has a leader says
+ * @param corrupt the voters that know a leader and refuse clients because their data differs
  */
-record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
+record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers, Set<Integer> corrupt) {
     /** An entry of a member list. Its node is 0 if no node has its peer URL. */
     record Member(String id, int node, boolean isLearner, boolean hasStarted) {}
 
@@ -32,19 +33,24 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
             }
         });
         var answers = new ConcurrentSkipListMap<Integer, Answer>();
-        InParallel.forEach(List.copyOf(pids.keySet()), node -> ask(lab, node).ifPresent(it -> answers.put(node, it)));
-        return new ClusterTruth(pids, answers);
+        var corrupt = new ConcurrentSkipListSet<Integer>();
+        InParallel.forEach(List.copyOf(pids.keySet()), node -> {
+            var status = Json.read(lab.etcdctl(node, "endpoint status -w json").out())
+                    .at("/0/Status");
+            if (!status.has("leader") || status.path("isLearner").asBoolean()) {
+                return;
+            }
+            var read = lab.etcdctl(node, "get anything");
+            if (read.succeeded()) {
+                answers.put(node, ask(lab, node, status));
+            } else if (read.err().contains("etcdserver: corrupt cluster")) {
+                corrupt.add(node);
+            }
+        });
+        return new ClusterTruth(pids, answers, corrupt);
     }
 
-    private static Optional<Answer> ask(OperatedLab lab, int node) {
-        var status =
-                Json.read(lab.etcdctl(node, "endpoint status -w json").out()).at("/0/Status");
-        if (!status.has("leader") || status.path("isLearner").asBoolean()) {
-            return Optional.empty();
-        }
-        if (!lab.etcdctl(node, "get anything").succeeded()) {
-            return Optional.empty();
-        }
+    private static Answer ask(OperatedLab lab, int node, JsonNode status) {
         var id = hex(status.at("/header/member_id"));
         boolean advertisesItsUrl = false;
         var members = new HashSet<Member>();
@@ -59,7 +65,7 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers) {
                     member.path("isLearner").asBoolean(),
                     member.has("name")));
         }
-        return Optional.of(new Answer(id, !status.has("errors"), advertisesItsUrl, members));
+        return new Answer(id, !status.has("errors"), advertisesItsUrl, members);
     }
 
     private static String hex(JsonNode id) {

@@ -3,6 +3,7 @@ package turtlelab.system.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
+import java.util.HashSet;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
 
@@ -82,7 +83,10 @@ record VerdictAudit(OperatedLab lab, boolean mayHideFlaw) {
 
     private static void checkWhatIf(boolean isKillSafe, ClusterTruth truth) {
         if (isKillSafe) {
-            long left = truth.answers().keySet().stream().filter(it -> it != 1).count();
+            var voting = new HashSet<>(truth.answers().keySet());
+            voting.addAll(truth.corrupt()); // Wrong data does not stop a member from voting.
+            voting.remove(1);
+            long left = voting.size();
             assertThat(truth.members())
                     .as("the members of a cluster in which a kill is safe")
                     .isNotEmpty();
