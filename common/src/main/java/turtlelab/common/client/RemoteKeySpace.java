@@ -13,6 +13,8 @@ import java.util.Optional;
 /** The keys and leases of a {@link GatewayCluster}. */
 public record RemoteKeySpace(GatewayCluster cluster) {
 
+    private static final int CREATE_ATTEMPTS = 3;
+
     /**
      * A key with its value.
      *
@@ -103,8 +105,16 @@ public record RemoteKeySpace(GatewayCluster cluster) {
 
     /** Creates a key if it is absent; true if this call or an earlier identical one created it. */
     public boolean create(String key, String value, long lease) throws IOException, GatewayException {
-        return commit(new RemoteTxn().ifAbsent(key).put(key, value, lease)).succeeded()
-                || get(key).filter(it -> it.value().equals(value)).isPresent();
+        for (int attempt = 0; attempt < CREATE_ATTEMPTS; attempt++) {
+            if (commit(new RemoteTxn().ifAbsent(key).put(key, value, lease)).succeeded()) {
+                return true;
+            }
+            var existing = get(key); // It is empty if the key was deleted meanwhile, as by the expiry of its lease.
+            if (existing.isPresent()) {
+                return existing.get().value().equals(value);
+            }
+        }
+        throw new IOException("another client keeps creating and deleting the key " + key);
     }
 
     /**

@@ -15,6 +15,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.base.Json;
 import turtlelab.common.client.GatewayCluster;
@@ -27,33 +30,62 @@ class HostRegistrationTest {
     private volatile boolean leaseAlive = true;
     private volatile boolean txnFails;
 
-    @Test
-    void aHostVolunteersAgainAfterItsLeaseExpiredAndTheFirstAttemptFailed() throws Exception {
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    /** How many of the next transactions find the name's key, which no read finds afterwards. */
+    private final AtomicInteger conflicts = new AtomicInteger();
+
+    private HttpServer server;
+    private RemoteKeySpace keys;
+    private HostRegistration host;
+
+    @BeforeEach
+    void startServer() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/", this::respond);
         server.start();
-        try {
-            var urls = List.of("http://127.0.0.1:" + server.getAddress().getPort());
-            var timeout = Duration.ofSeconds(30);
-            var keys = new RemoteKeySpace(new GatewayCluster(urls, timeout));
-            var config = new HostConfig(
-                    "h1", Path.of(""), new HostConfig.Addresses(urls, urls), urls, 3, true, "", timeout, null);
-            var host = new HostRegistration(config, "id");
-            host.register(keys, true);
-            leaseAlive = false;
-            host.keepAlive(keys);
-            txnFails = true;
-            assertThatThrownBy(() -> host.register(keys, true)).isInstanceOf(GatewayException.class);
-            leaseAlive = true;
-            txnFails = false;
-            puts.clear();
+        var urls = List.of("http://127.0.0.1:" + server.getAddress().getPort());
+        var timeout = Duration.ofSeconds(30);
+        keys = new RemoteKeySpace(new GatewayCluster(urls, timeout));
+        var config = new HostConfig(
+                "h1", Path.of(""), new HostConfig.Addresses(urls, urls), urls, 3, true, "", timeout, null);
+        host = new HostRegistration(config, "id");
+    }
 
-            host.register(keys, true);
+    @AfterEach
+    void stopServer() {
+        server.stop(0);
+    }
 
-            assertThat(puts).contains(AutoClusterKeys.NAME + "h1", AutoClusterKeys.VOLUNTEER + "h1");
-        } finally {
-            server.stop(0);
-        }
+    @Test
+    void aHostVolunteersAgainAfterItsLeaseExpiredAndTheFirstAttemptFailed() throws Exception {
+        host.register(keys, true);
+        leaseAlive = false;
+        host.keepAlive(keys);
+        txnFails = true;
+        assertThatThrownBy(() -> host.register(keys, true)).isInstanceOf(GatewayException.class);
+        leaseAlive = true;
+        txnFails = false;
+        puts.clear();
+
+        host.register(keys, true);
+
+        assertThat(puts).contains(AutoClusterKeys.NAME + "h1", AutoClusterKeys.VOLUNTEER + "h1");
+    }
+
+    @Test
+    void aRestartedHostGetsItsNameIfItsOldLeaseExpiresDuringTheClaim() throws Exception {
+        conflicts.set(1);
+
+        host.register(keys, true);
+
+        assertThat(puts).contains(AutoClusterKeys.NAME + "h1", AutoClusterKeys.VOLUNTEER + "h1");
+    }
+
+    @Test
+    void aNameThatKeepsComingAndGoingIsNotReportedAsTaken() {
+        conflicts.set(Integer.MAX_VALUE);
+
+        assertThatThrownBy(() -> host.register(keys, true)).isInstanceOf(IOException.class);
+        assertThat(puts).isEmpty();
     }
 
     private void respond(HttpExchange exchange) throws IOException {
@@ -64,7 +96,8 @@ class HostRegistrationTest {
                 puts.add(new String(
                         Base64.getDecoder().decode(request.path("key").asText()), UTF_8));
             }
-            var response = Map.of("ID", 1, "succeeded", true, "result", Map.of("TTL", leaseAlive ? 30 : 0));
+            boolean succeeded = !path.endsWith("/txn") || conflicts.getAndDecrement() <= 0;
+            var response = Map.of("ID", 1, "succeeded", succeeded, "result", Map.of("TTL", leaseAlive ? 30 : 0));
             exchange.sendResponseHeaders(txnFails && path.endsWith("/txn") ? 503 : 200, 0);
             exchange.getResponseBody().write(Json.write(response).getBytes(UTF_8));
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.slf4j.LoggerFactory;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.NodeConfig;
@@ -59,6 +60,7 @@ final class TestHost implements AutoCloseable {
             host.run(() -> {});
             result.complete(Optional.empty());
         } catch (Exception e) {
+            LoggerFactory.getLogger(TestHost.class).warn("{} has ended: {}", thread.getName(), e.toString());
             result.complete(Optional.of(e));
         }
     }
