@@ -26,7 +26,7 @@ steps:
       - Type the two commands of the step, one after the other. The second one takes five seconds, and its error is what you are meant to see.
     solve:
       - labctl start turtle1
-      - fails: labctl ctl --command-timeout 2s put greeting hello
+      - fails: labctl ctl put greeting hello
     alternative:
       - labctl start turtle3
       - fails: etcdctl --endpoints {turtle3} put hello world

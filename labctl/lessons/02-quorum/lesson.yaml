@@ -53,8 +53,8 @@ steps:
     solve:
       - fails: labctl what-if kill turtle3
       - labctl kill turtle3
-      - fails: labctl ctl --command-timeout 2s put other value
-      - fails: labctl ctl --command-timeout 2s get greeting
+      - fails: labctl ctl put other value
+      - fails: labctl ctl get greeting
     alternative:
       - labctl stop turtle3
       - fails: etcdctl --endpoints {turtle4} --command-timeout 2s del other

@@ -33,7 +33,7 @@ steps:
       - "`labctl ctl member add turtle2 --peer-urls {turtle2.peer}`, then `labctl ctl put two dos`"
     solve:
       - labctl ctl member add turtle2 --peer-urls {turtle2.peer}
-      - fails: labctl ctl --command-timeout 2s put two dos
+      - fails: labctl ctl put two dos
     alternative:
       - etcdctl --endpoints {turtle1} member add second --peer-urls={turtle2.peer}
       - fails: etcdctl --endpoints {turtle1} --command-timeout 2s put two dos

@@ -46,7 +46,7 @@ steps:
     hints:
       - "`--endpoints {turtle1}` is the isolated node, `--endpoints {leader}` the new leader."
     solve:
-      - fails: labctl ctl --endpoints {turtle1} --command-timeout 2s put greeting lonely
+      - fails: labctl ctl --endpoints {turtle1} put greeting lonely
       - labctl ctl --endpoints {leader} put greeting again
     alternative:
       - etcdctl --endpoints {follower} put greeting again
