@@ -1,6 +1,7 @@
 package turtlelab.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -8,8 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
@@ -272,34 +271,31 @@ class LessorTest {
     /** Most random generators can give two concurrent threads the same number. */
     @Test
     void theRandomGeneratorIsUsedByOneThreadAtATime() throws Exception {
-        var inside = new AtomicInteger();
-        var most = new AtomicInteger();
-        var second = new CountDownLatch(2);
+        var draws = new AtomicInteger();
+        var released = new CompletableFuture<Void>();
         RandomGenerator random = () -> {
-            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-            second.countDown();
-            awaitBriefly(second);
-            return 2L * inside.getAndDecrement() + 4 * second.getCount();
+            long value = 4L * draws.incrementAndGet();
+            released.join();
+            return value;
         };
         try (var shared = lessor(Duration.ofSeconds(1), random)) {
-            var clients = new ArrayList<Thread>();
-            for (int i = 0; i < 2; i++) {
-                clients.add(Thread.ofVirtual()
-                        .start(() -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join()));
+            Runnable grant = () -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join();
+            var first = Thread.ofPlatform().start(grant);
+            var second = Thread.ofPlatform().unstarted(grant);
+            try {
+                eventually("the first client draws", () -> draws.get() == 1);
+                second.start();
+                eventually(
+                        "the second client draws or waits",
+                        () -> draws.get() > 1 || second.getState() == Thread.State.BLOCKED);
+                assertThat(draws).hasValue(1);
+            } finally {
+                released.complete(null);
             }
-            for (var client : clients) {
-                client.join();
-            }
+            first.join();
+            second.join();
         }
-        assertThat(most).hasValue(1);
-    }
-
-    private static void awaitBriefly(CountDownLatch latch) {
-        try {
-            var _ = latch.await(100, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        assertThat(draws).hasValue(2);
     }
 
     private Lessor lessor(Duration electionTimeout) {

@@ -17,14 +17,16 @@ import turtlelab.node.base.Bytes;
 /** Tests that interrupting a reader of the state never affects other threads. */
 class InterruptedReadersTest {
     private static final int KEYS = 2_500;
-    private static final int ROUNDS = 60;
+    private static final int MIN_ROUNDS = 60;
+    private static final int MAX_ROUNDS = 10_000;
+    private static final int MIN_INTERRUPTED_READS = 500;
     private static final Bytes LARGE = Bytes.utf8("x".repeat(10_000));
 
     @TempDir
     private Path folder;
 
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    private final AtomicInteger reads = new AtomicInteger();
+    private final AtomicInteger interruptedReads = new AtomicInteger();
     private volatile boolean done;
 
     /** The file is larger than the cache, so that most reads come from it. */
@@ -36,7 +38,7 @@ class InterruptedReadersTest {
                 readers.add(reader(storage, i, Thread.ofPlatform()));
                 readers.add(reader(storage, -i, Thread.ofVirtual()));
             }
-            for (int round = 1; round <= ROUNDS && failure.get() == null; round++) {
+            for (int round = 1; needsRound(round); round++) {
                 readers.subList(0, 6).forEach(Thread::interrupt);
                 int number = round;
                 assertThatCode(() -> write(storage, number)).doesNotThrowAnyException();
@@ -46,7 +48,7 @@ class InterruptedReadersTest {
                 reader.join();
             }
             assertThat(failure.get()).isNull();
-            assertThat(reads.get()).isGreaterThan(ROUNDS);
+            assertThat(interruptedReads.get()).isGreaterThanOrEqualTo(MIN_INTERRUPTED_READS);
         }
     }
 
@@ -64,6 +66,14 @@ class InterruptedReadersTest {
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
+    }
+
+    /** On a busy machine, the writer can finish its rounds before any interrupted reader has had the CPU. */
+    private boolean needsRound(int round) {
+        if (failure.get() != null || round > MAX_ROUNDS) {
+            return false;
+        }
+        return round <= MIN_ROUNDS || interruptedReads.get() < MIN_INTERRUPTED_READS;
     }
 
     private static void write(Storage storage, int round) {
@@ -90,10 +100,13 @@ class InterruptedReadersTest {
         var random = new SplittableRandom(seed);
         return builder.start(() -> {
             while (!done && failure.get() == null) {
+                boolean interrupted = Thread.currentThread().isInterrupted();
                 try (var _ = storage.pin()) {
                     var found = storage.table("t").get(key(random.nextInt(KEYS)));
                     assertThat(found).isEqualTo(LARGE);
-                    reads.incrementAndGet();
+                    if (interrupted) {
+                        interruptedReads.incrementAndGet();
+                    }
                 } catch (Throwable broken) {
                     failure.compareAndSet(null, broken);
                 }
