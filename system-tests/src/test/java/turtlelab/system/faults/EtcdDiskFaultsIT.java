@@ -65,7 +65,8 @@ class EtcdDiskFaultsIT {
 
         eventually("the node exits", () -> process(node), Optional::isEmpty);
         assertThat(log(node)).contains(error);
-        assertThat(causes()).containsOnly(fault, "fault");
+        // status notes a slow disk from measured fsyncs, so the host's own disk can add that cause.
+        assertThat(causes()).contains(fault, "fault").isSubsetOf(fault, "fault", "slow-disk");
         assertThat(lab.run("doctor").output()).contains(error, "labctl fault heal");
         lab.succeed("fault heal --all");
         var url = lab.clientUrl(Integer.parseInt(node.substring("turtle".length())));
