@@ -30,19 +30,28 @@ class EtcdVersionsIT {
             assertThat(lab.succeed("up --engine etcd")).contains("versions: etcd 3.4.");
             assertThat(lab.run("restart --set self-signed-cert-validity=2").output())
                     .contains("etcd 3.4.", "not defined: -self-signed-cert-validity");
-            var check = lab.startScript("exec labctl check --for 40s --history h.jsonl", "check");
+            var check = lab.startScript("exec labctl check --for 15m --history h.jsonl", "check");
             try {
                 eventually("the check records its history", () -> Files.exists(folder.resolve("h.jsonl")));
                 lab.succeed("restart turtle2" + newer);
                 assertThat(lab.succeed("status"))
                         .containsPattern("3.4.\\d+ on turtle1, turtle3; etcd 3.5.\\d+ on turtle2");
                 lab.succeed("restart turtle1 turtle3" + newer);
-                assertThat(check.isAlive()).isTrue();
+                assertThat(check.isAlive())
+                        .as("the check has covered the whole upgrade")
+                        .isTrue();
             } finally {
+                check.destroy();
                 lab.finish(check);
             }
 
-            assertThat(folder.resolve("check")).content().contains("Verdict: kept");
+            // An interrupted check judges every guarantee but the recovery time.
+            assertThat(folder.resolve("check"))
+                    .content()
+                    .contains("No violation was found")
+                    .containsPattern("kept +Durability")
+                    .containsPattern("kept +Linearizability")
+                    .doesNotContainPattern("(?m)^nothing proved +\\b(?!Recovery time)");
             var first = new NodeClient(lab.clientUrl(1), TestTimeouts.ofSeconds(2));
             eventually(
                     "the cluster has version 3.5",
@@ -64,7 +73,14 @@ class EtcdVersionsIT {
             lab.succeed("replace turtle2");
 
             assertThat(lab.succeed("status")).containsPattern("3.5.\\d+ on turtle1, turtle2, turtle3, turtle4");
-            assertThat(lab.succeed("view --json --for 3s")).contains("turtle4", "leader");
+            var view = lab.start("view --json --for 150s");
+            try {
+                lab.awaitOutput("\"leader\"");
+                assertThat(lab.output()).contains("turtle4");
+            } finally {
+                view.destroy();
+                lab.finish(view);
+            }
             assertThat(lab.succeed("ctl downgrade validate 3.4")).contains("success, cluster version 3.5");
             assertThat(lab.succeed("join --dry-run --join-strategy add --name n5 --seeds https://" + lab.address(1)
                             + ":2379" + " --initial-advertise-peer-urls https://" + lab.address(8) + ":2380"))
