@@ -225,7 +225,7 @@ final class DiagnosisTable {
                 }));
     }
 
-    private static List<Row> data() {
+    private static List<Row> replacements() {
         return List.of(
                 new Row(
                         "a replacement that differs",
@@ -242,7 +242,11 @@ final class DiagnosisTable {
                         it -> {
                             it.node(3).show(Symptom.DIVERGED).revision = 1000;
                             it.divergedReplacement = Optional.of(it.node(1).spec);
-                        }),
+                        }));
+    }
+
+    private static List<Row> data() {
+        return List.of(
                 new Row(
                         "a wiped node",
                         "3:data-missing",
@@ -390,6 +394,7 @@ final class DiagnosisTable {
                         connections(),
                         settings(),
                         members(),
+                        replacements(),
                         data(),
                         quorumLoss(),
                         noNodeStarts())
