@@ -29,10 +29,13 @@ class InterruptedReadersTest {
     private final AtomicInteger interruptedReads = new AtomicInteger();
     private volatile boolean done;
 
-    /** The file is larger than the cache, so that most reads come from it. */
+    /** Pages that were just written can stay in memory, so the file is opened anew. It is larger than the cache. */
     @Test
     void threadsThatAreInterruptedAllTheTimeReadWhileOthersReadAndCommit() throws Exception {
         try (var storage = filled()) {
+            storage.sync();
+        }
+        try (var storage = Storage.open(folder.resolve("state.mv"))) {
             var readers = new ArrayList<Thread>();
             for (int i = 0; i < 4; i++) {
                 readers.add(reader(storage, i, Thread.ofPlatform()));
