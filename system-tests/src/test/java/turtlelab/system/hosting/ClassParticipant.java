@@ -82,7 +82,8 @@ final class ClassParticipant {
     }
 
     void begin(String line) throws IOException, InterruptedException {
-        assertThat(post("/console/run", Map.of("line", line)).statusCode()).isEqualTo(200);
+        var response = post("/console/run", Map.of("line", line));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     /** Runs a line, and returns the transcript since the last call. */

@@ -114,6 +114,9 @@ class HostedClassIT {
 
             assertThat(host.terminal().succeed("room dismiss 1"))
                     .contains("Deleting the hosted lab, keys and progress of 1 seat");
+            var refusal = eventually(
+                    "the seat is refused", () -> ada.post("/present", Map.of()), it -> it.statusCode() != 200);
+            assertThat(refusal.body()).contains("You have no seat here");
             eventually("the seat is deleted", () -> Files.notExists(folder.resolve(".lab-room/seats/1")));
             assertThat(host.listProcesses()).hasSize(1);
         }

@@ -2,9 +2,11 @@ package turtlelab.classroom.room.trainer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.javalin.http.Context;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -17,6 +19,7 @@ import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.web.WebException;
 import turtlelab.classroom.web.WebRoutes;
 import turtlelab.classroom.web.WebToken;
+import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.Json;
 
 /**
@@ -29,6 +32,14 @@ import turtlelab.common.base.Json;
 record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     static final String TERMINAL = "/terminal/";
 
+    /** These requests change nothing, or are repeated by their sender, so the periodic save is enough for them. */
+    private static final Set<Class<?>> NEED_NO_SAVE = Set.of(
+            SeatMessage.At.class,
+            SeatMessage.Listen.class,
+            SeatMessage.Overview.class,
+            TrainerCommand.Show.class,
+            TrainerCommand.Export.class);
+
     void register(WebRoutes routes) {
         respond(routes, SeatMessage.Join.class, this::join);
         respond(routes, SeatMessage.Listen.class, this::listen);
@@ -38,11 +49,11 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
         accept(routes, SeatMessage.Leave.class, roster::leave);
         for (var kind : TrainerCommand.KINDS) {
             var name = TrainerCommand.name(kind);
-            routes.change("/order/" + name, localOnly((body, http) -> execute(kind, body, http)));
+            routes.change("/order/" + name, serve(kind, (body, http) -> execute(kind, body, http)));
             routes.call(
                     TERMINAL + name,
                     2 * SeatMessage.MAX_BYTES,
-                    localOnly((body, http) -> execute(kind, body, withKey(http))));
+                    serve(kind, (body, http) -> execute(kind, body, withKey(http))));
         }
     }
 
@@ -58,7 +69,7 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
         routes.call(
                 SeatMessage.path(kind),
                 SeatMessage.MAX_BYTES,
-                localOnly((body, http) -> respond.apply(RoomJson.read(body, kind), http)));
+                serve(kind, (body, http) -> respond.apply(RoomJson.read(body, kind), http)));
     }
 
     private Object join(SeatMessage.Join join, Context http) {
@@ -84,16 +95,29 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
         return http;
     }
 
-    /** Checks the caller's address, since a router may forward outside traffic to a local port. */
-    private WebRoutes.JsonHandler localOnly(BiFunction<JsonNode, Context, Object> respond) {
+    /** The handler checks the caller's address, since a router may forward outside traffic to a local port. */
+    private WebRoutes.JsonHandler serve(Class<?> kind, BiFunction<JsonNode, Context, Object> respond) {
         return (body, http) -> {
             if (!RoomAddress.isLocal(caller(http))) {
                 throw new WebException(403, "a room serves its local network only: join that first");
             }
             var json = Json.write(respond.apply(body, http));
+            if (!NEED_NO_SAVE.contains(kind)) {
+                saveRoster();
+            }
             used.run();
             http.contentType("application/json; charset=utf-8").result(json);
         };
+    }
+
+    /** A change is stored before it is acknowledged, because a host deletes a seat that the room has forgotten. */
+    private void saveRoster() {
+        try {
+            roster.save();
+        } catch (UncheckedIOException e) {
+            // A full disk must not end the class. The periodic save warns the trainer of it.
+            DebugLog.recordFailure("the roster cannot be stored", e);
+        }
     }
 
     private static InetAddress caller(Context http) {

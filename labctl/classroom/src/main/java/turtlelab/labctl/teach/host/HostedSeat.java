@@ -44,6 +44,7 @@ final class HostedSeat {
     private long lastSeen;
     private boolean isReleased;
     private boolean isClosed;
+    private boolean isRemoved;
 
     HostedSeat(LabWorkspace workspace, Secrets secrets, SeatClient room, StartQueue queue) {
         this.workspace = workspace;
@@ -96,8 +97,16 @@ final class HostedSeat {
                 .anyMatch(it -> MessageDigest.isEqual(it.getBytes(UTF_8), token.getBytes(UTF_8)));
     }
 
+    /** The refusal of a token that belongs to no seat. */
+    static WebException refuseToken() {
+        return new WebException(401, "You have no seat here. Open the link of the class to get one.");
+    }
+
     /** The view, after waking the seat. */
     synchronized ViewBackend open() {
+        if (isRemoved) {
+            throw refuseToken();
+        }
         if (isClosed) {
             throw new WebException(503, "The room is closing.");
         }
@@ -153,6 +162,7 @@ final class HostedSeat {
 
     /** Deletes the seat. If its lab does not end, the folder stays for the next start. */
     synchronized void remove() throws InterruptedException {
+        isRemoved = true;
         stop();
         new SeatLab(workspace).destroy();
         FileTree.remove(workspace.session().folder());

@@ -195,8 +195,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
         return seats.values().stream()
                 .filter(it -> it.hasToken(token))
                 .findFirst()
-                .orElseThrow(
-                        () -> new WebException(401, "You have no seat here. Open the link of the class to get one."))
+                .orElseThrow(HostedSeat::refuseToken)
                 .open();
     }
 

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,6 +32,8 @@ import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.TrainerNotice;
 import turtlelab.classroom.room.participant.SeatClient;
+import turtlelab.classroom.room.roster.AgendaRow;
+import turtlelab.classroom.room.roster.RoomOffer;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.common.base.Json;
@@ -54,9 +57,16 @@ class RoomServerTest {
     }
 
     private void openAt(RoomAddress where) throws IOException {
-        roomRoster = new RoomRoster(
-                folder.store(), Map.of(), List.of("molasses"), InstantSource.system(), new SecureRandom());
+        roomRoster = loadRoster();
         server = RoomServer.open(where, roomRoster, folder, time);
+    }
+
+    /** The roster that a restart would find now. */
+    private RoomRoster loadRoster() {
+        var roster = new RoomRoster(
+                folder.store(), Map.of(), List.of("molasses"), InstantSource.system(), new SecureRandom());
+        roster.setAgenda(List.of(new AgendaRow("9:00", new RoomOffer(RoomOffer.TALK, "Leases"), false, "Leases")));
+        return roster;
     }
 
     @AfterEach
@@ -122,6 +132,50 @@ class RoomServerTest {
         assertThat(roomRoster.rows())
                 .extracting(RosterRow::seat, RosterRow::name, RosterRow::step)
                 .containsExactlyInAnyOrder(tuple(1, "Ada", 0), tuple(2, "Bob", 2));
+    }
+
+    @Test
+    void anAcknowledgedChangeSurvivesAKill() throws Exception {
+        var ada = join("Ada");
+        assertThat(loadRoster().rows()).extracting(RosterRow::name).containsExactly("Ada");
+
+        ada.send(new SeatMessage.Help(true, "Why?"));
+        assertThat(loadRoster().rows()).extracting(RosterRow::question).containsExactly("Why?");
+
+        order(new TrainerCommand.Lower(1));
+        assertThat(loadRoster().rows()).extracting(RosterRow::hand).containsExactly(false);
+
+        order(new TrainerCommand.Next(0));
+        assertThat(loadRoster().agenda()).extracting(AgendaRow::current).containsExactly(true);
+
+        order(new TrainerCommand.Dismiss(1, ""));
+        assertThat(loadRoster().rows()).extracting(RosterRow::state).containsExactly(RosterRow.State.LEFT);
+
+        join("Bob").send(new SeatMessage.Leave(""));
+        assertThat(loadRoster().rows())
+                .extracting(RosterRow::name, RosterRow::state)
+                .contains(tuple("Bob", RosterRow.State.LEFT));
+    }
+
+    private void order(TrainerCommand command) {
+        assertThat(folder.send(command, TrainerCommand.Done.class)).contains(new TrainerCommand.Done(1));
+    }
+
+    @Test
+    void aRoomThatCannotStoreItsRosterTakesSeatsAndWarnsOnce() throws Exception {
+        var file = folder.roster().path();
+        Files.delete(file);
+        var obstacle = Files.createDirectories(file.resolve("obstacle"));
+
+        join("Ada").send(AT);
+        var warnings = new ArrayList<String>();
+        time.pause(Duration.ofMinutes(59));
+        server.runUntilIdle(warnings::add);
+
+        assertThat(roomRoster.rows()).extracting(RosterRow::step).containsExactly(2);
+        assertThat(warnings).singleElement().asString().contains("a restart would lose the seats");
+        Files.delete(obstacle);
+        Files.delete(file);
     }
 
     @Test
