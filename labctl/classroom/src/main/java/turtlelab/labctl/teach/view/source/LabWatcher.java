@@ -46,6 +46,7 @@ final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.N
     private final ChangeWaiter faultWaiter;
     private final ClusterLabels clusters;
     private volatile LiveLab lab;
+    private Optional<SafetyRule> ruleOff = Optional.empty();
     private boolean followsMessages;
     private volatile boolean isRead = true;
 
@@ -117,12 +118,11 @@ final class LabWatcher implements AutoCloseable, LabListener, RaftEventSources.N
         watchKeys();
     }
 
-    private void publishLab(LiveLab now) {
+    /** A rule stays off until the lab ends. Its file is deleted earlier, while the logs of that lab are still shown. */
+    private synchronized void publishLab(LiveLab now) {
+        ruleOff = new RuleSwitch(now).find().or(() -> ruleOff);
         journal.publish(new LabEvent.Lab(
-                now.spec().engine().id(),
-                now.spec().driver(),
-                namesIn(now),
-                new RuleSwitch(now).find().map(SafetyRule::warning)));
+                now.spec().engine().id(), now.spec().driver(), namesIn(now), ruleOff.map(SafetyRule::warning)));
     }
 
     private static List<String> namesIn(LiveLab lab) {

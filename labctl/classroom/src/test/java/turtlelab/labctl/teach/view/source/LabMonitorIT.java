@@ -24,6 +24,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
+import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fixture.TestLabs;
@@ -33,6 +34,7 @@ import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.slowmotion.RuleSwitch;
 
 /** Runs on real etcd, which has no Raft inspector, so everything is observed from outside. */
 class LabMonitorIT {
@@ -98,6 +100,21 @@ class LabMonitorIT {
             eventually("an event is published", this::events, it -> !it.isEmpty());
             assertThat(seen.getFirst()).isInstanceOf(LabEvent.Lab.class);
         }
+    }
+
+    @Test
+    void theWarningOfAChallengeStaysWhileItsLabIsDeleted() {
+        var lab = LiveLab.on(TestLabs.threeTurtles(network), new LabFolder(folder.resolve(".lab")));
+        new RuleSwitch(lab).turnOff(SafetyRule.ELECTION_RESTRICTION);
+        try (var watcher = new LabWatcher(lab, journal, new LabChanges())) {
+            lab.folder().empty();
+            watcher.follow(lab);
+        }
+
+        assertThat(seen)
+                .filteredOn(LabEvent.Lab.class::isInstance)
+                .extracting(it -> ((LabEvent.Lab) it).warning())
+                .containsOnly(Optional.of(SafetyRule.ELECTION_RESTRICTION.warning()));
     }
 
     private void keysArePublishedAndABurstIsCounted(LiveLab lab) throws InterruptedException {
