@@ -240,6 +240,22 @@ test("a replay stops after each burst of events, and not before there are logs",
   assert.deepEqual(replayStops(events), [1100, 5000]);
 });
 
+test("a replay leaves out a setup that the lesson reports late, but not a lab that the participant made", () => {
+  const lesson = (at, settingUp) => ({ type: "lesson", at, controls: { guide: { settingUp } } });
+  const stops = (reported) => replayStops([
+    lesson(0, false),
+    { ...log("a", 1, 1), at: 1000 },
+    { type: "lab", at: 2000, nodes: [] },
+    { type: "lab", at: 2300, nodes: NAMES },
+    lesson(2500, false),
+    { ...log("a", 1, 1), at: 3000 },
+    lesson(reported, true),
+    lesson(reported + 5000, false),
+  ]);
+  assert.deepEqual(stops(3100), [1000, 8100]);
+  assert.deepEqual(stops(60_000), [1000, 3000, 65_000]);
+});
+
 test("Tab extends a word as far as all candidates agree", () => {
   assert.equal(completeLine("labctl st", ["start", "status"]), "labctl sta");
   assert.equal(completeLine("labctl sto", ["stop"]), "labctl stop ");
