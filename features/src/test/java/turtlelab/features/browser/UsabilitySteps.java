@@ -50,8 +50,9 @@ public final class UsabilitySteps {
             }).observe(document.querySelector(arguments[0])));
             """;
 
+    /** An empty text is left out, because its box is a point at the origin of its label, where nothing is drawn. */
     private static final String OVERLAPS = """
-            const boxes = [...document.querySelectorAll(".turtle :is(.label text, .shell)")]
+            const boxes = [...document.querySelectorAll(".turtle :is(.label text:not(:empty), .shell)")]
               .map((it) => [it.closest(".turtle").dataset.name, it.getBoundingClientRect()]);
             return boxes.flatMap(([one, a]) => boxes
               .filter(([other, b]) => one < other && a.left < b.right && b.left < a.right
