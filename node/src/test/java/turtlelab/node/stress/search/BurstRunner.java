@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 /** The bursts of one seed, whose clients all stay connected until this is closed. */
 final class BurstRunner implements AutoCloseable {
@@ -30,13 +29,13 @@ final class BurstRunner implements AutoCloseable {
                 ? new GrpcClients(burst, (V3Call) burst.call(), node.connector())
                 : new JsonClients(burst, node.connector());
         connected.add(clients);
-        awaitNone("no client waits for a response", clients, clients::waiting);
+        awaitResponses(clients);
         if (burst.call() instanceof V2Call watch
                 && watch.mayStayOpen()
                 && trigger(watch)
                 && burst.reads()
                 && burst.finishesRequests()) {
-            awaitNone("every v2 watcher has its event", clients, clients::unfinished);
+            awaitEvents(clients);
         }
         clients.errors().forEach((error, count) -> steps.accept("    " + count + " x " + error));
         if (clients.unfinished() == 0) {
@@ -55,10 +54,39 @@ final class BurstRunner implements AutoCloseable {
     }
 
     /** Gigabytes of responses take minutes on a busy machine, so the timeout applies to a standstill. */
-    private void awaitNone(String what, BurstClients clients, IntSupplier count) {
-        while (count.getAsInt() > 0) {
+    private void awaitResponses(BurstClients clients) {
+        while (clients.waiting() > 0) {
             long before = clients.receivedBytes();
-            node.await(what, count::getAsInt, it -> it == 0 || clients.receivedBytes() > before + PROGRESS_BYTES);
+            node.await(
+                    "no client waits for a response",
+                    clients::waiting,
+                    it -> it == 0 || clients.receivedBytes() > before + PROGRESS_BYTES);
+        }
+    }
+
+    /**
+     * The stalled watchers of earlier bursts may hold all the memory for events. The node disconnects as many at a time
+     * as fit, which takes minutes if few do, so a falling number of watchers is progress too.
+     */
+    private void awaitEvents(BurstClients clients) {
+        var progress = new WatchProgress(clients.unfinished(), clients.receivedBytes(), Long.MAX_VALUE);
+        while (progress.unfinished() > 0) {
+            var before = progress;
+            progress = node.await(
+                    "every v2 watcher has its event",
+                    () -> new WatchProgress(
+                            clients.unfinished(),
+                            clients.receivedBytes(),
+                            v2.countWatchers().orElse(before.watchersAtNode())),
+                    it -> it.isBeyond(before));
+        }
+    }
+
+    private record WatchProgress(int unfinished, long receivedBytes, long watchersAtNode) {
+        boolean isBeyond(WatchProgress before) {
+            return unfinished == 0
+                    || receivedBytes > before.receivedBytes + PROGRESS_BYTES
+                    || watchersAtNode < before.watchersAtNode;
         }
     }
 

@@ -2,6 +2,7 @@ package turtlelab.node.stress.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -9,11 +10,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.common.base.TestTimeouts;
 
 /** A well-behaved v2 client, which keeps its connections. Thread-safe. */
 final class V2Client implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final SearchedNode node;
@@ -50,6 +54,19 @@ final class V2Client implements AutoCloseable {
             }
         });
         return events;
+    }
+
+    /** The number of watchers at the node, or nothing if it has no memory for this client's connection. */
+    OptionalLong countWatchers() throws InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(node.clientUrl() + "/v2/stats/store"))
+                .timeout(TestTimeouts.ofSeconds(120));
+        try {
+            var stats = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            return OptionalLong.of(
+                    JSON.readTree(stats.body()).required("watchers").asLong());
+        } catch (IOException _) {
+            return OptionalLong.empty();
+        }
     }
 
     private HttpRequest.Builder request(String target) {

@@ -18,7 +18,7 @@ import turtlelab.node.state.v2.V2Result;
  * A writer of one v2 event, listing or error, in parts and at its client's pace. A large one needs memory from the
  * budget.
  */
-public final class V2EventWriter implements AutoCloseable {
+public final class V2EventWriter implements V2ResponseBudget.Response, AutoCloseable {
     /** A watcher that stops reading fills its socket with events of any size, so only tiny ones are not counted. */
     private static final int FREE_EVENT_CHARS = 1024;
 
@@ -89,16 +89,22 @@ public final class V2EventWriter implements AutoCloseable {
     }
 
     private void acquireMemory() throws CrowdedException {
-        if (!hasMemory && !budget.tryAcquire(texts())) {
+        if (hasMemory) {
+            budget.shortenTimeoutsIfHalfFull();
+        } else if (budget.tryAcquire(this)) {
+            hasMemory = true;
+        } else {
             throw new CrowdedException();
-        }
-        hasMemory = true;
-        if (budget.isHalfFull()) {
-            connection.shortenIdleTimeout(CROWDED_TIMEOUT);
         }
     }
 
-    private List<String> texts() {
+    @Override
+    public void shortenTimeout() {
+        connection.shortenIdleTimeout(CROWDED_TIMEOUT);
+    }
+
+    @Override
+    public List<String> texts() {
         if (result instanceof V2Result.Error error) {
             return error.causeParts();
         }
@@ -114,7 +120,7 @@ public final class V2EventWriter implements AutoCloseable {
     @Override
     public void close() {
         if (hasMemory) {
-            budget.release(texts());
+            budget.release(this);
             connection.restoreIdleTimeout();
         }
     }
