@@ -6,7 +6,7 @@
 
   <groupId>org.turtlelab</groupId>
   <artifactId>turtlelab</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Turtle Lab</name>
   <description>Every version and every plugin once; modules only add dependencies.</description>
