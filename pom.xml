@@ -85,13 +85,14 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <!-- The versions of libraries and tools, in alphabetical order. -->
-    <archunit.version>1.4.1</archunit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <archunit.version>1.4.2</archunit.version>
+    <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <axe.version>4.10.1</axe.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-text.version>1.14.0</commons-text.version>
+    <!-- Serenity 4.3 uses the copy of Jackson inside cucumber-core, which Cucumber 7.34 has removed. -->
     <cucumber.version>7.31.0</cucumber.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <re2j.version>1.8</re2j.version>
@@ -102,25 +103,25 @@
     <hamcrest.version>2.2</hamcrest.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <httpcore.version>5.4.4</httpcore.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <javalin.version>7.3.0</javalin.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jetty.version>12.1.15</jetty.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jetty.version>12.1.16</jetty.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.13.4</junit.version>
     <junit4.version>4.13.2</junit4.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.13.8</nullaway.version>
     <opentest4j.version>1.3.0</opentest4j.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
-    <protobuf.version>3.25.8</protobuf.version>
+    <protobuf.version>3.25.9</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <serenity.version>4.3.4</serenity.version>
     <servlet.version>6.0.0</servlet.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <vertx.version>5.1.2</vertx.version>
   </properties>
