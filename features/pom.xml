@@ -51,6 +51,13 @@
     <dependency>
       <groupId>net.serenity-bdd</groupId>
       <artifactId>serenity-reports</artifactId>
+      <!-- Every Markdown extension, and PDF. serenity-model names the two extensions that Serenity uses. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.vladsch.flexmark</groupId>
+          <artifactId>flexmark-all</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.cucumber</groupId>
@@ -175,20 +182,75 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <outputFile>${project.build.directory}/turtlelab-test.jar</outputFile>
-          <!-- Serenity's support for browsers and PDF, which no step of the library uses. -->
+          <!-- What Serenity depends on, but never loads in our runs. docs/internals/scenarios.md says what
+               has to stay. -->
           <artifactSet>
             <excludes>
-              <exclude>com.ibm.icu:*</exclude>
-              <exclude>com.openhtmltopdf:*</exclude>
-              <exclude>de.rototor.pdfbox:*</exclude>
+              <!-- HtmlUnit, with its copy of Jetty 9 and its HTTP client. -->
+              <exclude>org.htmlunit:*</exclude>
+              <exclude>org.apache.httpcomponents:*</exclude>
+              <exclude>org.brotli:*</exclude>
+              <exclude>commons-logging:*</exclude>
+              <!-- Driving a browser, and screenshots. -->
+              <exclude>com.jhlabs:*</exclude>
+              <exclude>com.paulhammant:*</exclude>
+              <exclude>io.opentelemetry:*</exclude>
               <exclude>net.java.dev.jna:*</exclude>
-              <exclude>org.apache.pdfbox:*</exclude>
+              <exclude>org.apache.commons:commons-exec</exclude>
+              <exclude>org.fluentlenium:*</exclude>
               <exclude>org.seleniumhq.selenium:selenium-devtools-*</exclude>
               <exclude>org.seleniumhq.selenium:selenium-manager</exclude>
+              <!-- XML and spreadsheets as formats of results. -->
+              <exclude>com.sun.activation:*</exclude>
+              <exclude>com.sun.xml.bind:*</exclude>
+              <exclude>com.thoughtworks.xstream:*</exclude>
+              <exclude>io.github.x-stream:*</exclude>
+              <exclude>jakarta.xml.bind:*</exclude>
+              <exclude>javax.activation:*</exclude>
+              <exclude>javax.xml.bind:*</exclude>
+              <exclude>net.sourceforge.jexcelapi:*</exclude>
+              <exclude>xmlpull:*</exclude>
+              <!-- No class of Serenity refers to these, except for links to BrowserStack. -->
+              <exclude>com.ibm.icu:*</exclude>
+              <exclude>commons-beanutils:*</exclude>
+              <exclude>commons-collections:*</exclude>
+              <exclude>commons-net:*</exclude>
+              <exclude>javax.cache:*</exclude>
+              <exclude>net.bytebuddy:byte-buddy-agent</exclude>
+              <exclude>org.apache.commons:commons-collections4</exclude>
+              <exclude>org.apache.commons:commons-compress</exclude>
+              <exclude>org.ehcache:*</exclude>
             </excludes>
           </artifactSet>
-          <!-- Serenity copies all its assets into each report. The pages take their icons from a font. -->
           <filters>
+            <!-- Serenity's enum SupportedWebDriver loads each driver's class and its interfaces, but runs none. -->
+            <filter>
+              <artifact>io.appium:java-client</artifact>
+              <includes>
+                <include>io/appium/java_client/AppiumDriver.class</include>
+                <include>io/appium/java_client/CanRememberExtensionPresence.class</include>
+                <include>io/appium/java_client/ComparesImages.class</include>
+                <include>io/appium/java_client/ExecutesDriverScript.class</include>
+                <include>io/appium/java_client/ExecutesMethod.class</include>
+                <include>io/appium/java_client/HasBrowserCheck.class</include>
+                <include>io/appium/java_client/HasSettings.class</include>
+                <include>io/appium/java_client/LogsEvents.class</include>
+              </includes>
+            </filter>
+            <filter>
+              <artifact>org.seleniumhq.selenium:htmlunit3-driver</artifact>
+              <includes>
+                <include>org/openqa/selenium/htmlunit/HtmlUnitDriver.class</include>
+              </includes>
+            </filter>
+            <!-- Firebug and another add-on. -->
+            <filter>
+              <artifact>net.serenity-bdd:serenity-core</artifact>
+              <excludes>
+                <exclude>firefox/**</exclude>
+              </excludes>
+            </filter>
+            <!-- Serenity copies all its assets into each report. The pages take their icons from a font. -->
             <filter>
               <artifact>net.serenity-bdd:*</artifact>
               <excludes>

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +25,51 @@ import turtlelab.features.fixture.CommandLineLab;
 /** {@code labctl test} through its launcher, in a folder outside the checkout. */
 class LabctlTestIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
+    private static final Path JAR = Path.of("target/turtlelab-test.jar").toAbsolutePath();
+
+    /** Serenity skips {@code count}, and has Mockito make up its result. */
+    private static final String SCREENPLAY_STEPS = """
+            package mine;
+            import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
+            import net.serenitybdd.annotations.Step;
+            import net.serenitybdd.screenplay.*;
+            import net.serenitybdd.screenplay.actors.OnStage;
+            public class Steps {
+                public static class Pay implements Task {
+                    @Step("{0} pays the bill")
+                    public <T extends Actor> void performAs(T actor) {
+                        actor.remember("paid", 3);
+                    }
+                }
+                public static class Till {
+                    @Step
+                    public void open() {
+                        throw new IllegalStateException("the till is stuck");
+                    }
+                    @Step @net.serenitybdd.annotations.Pending
+                    public Runnable count() {
+                        return null;
+                    }
+                }
+                @net.serenitybdd.annotations.Steps
+                Till till;
+                @io.cucumber.java.en.Then("my customer pays {int}")
+                public void pay(int sum) {
+                    var actor = OnStage.theActorCalled("Ada");
+                    actor.attemptsTo(Tasks.instrumented(Pay.class));
+                    Question<Integer> paid = it -> it.recall("paid");
+                    actor.should(seeThat("the sum", paid, org.hamcrest.Matchers.is(sum)));
+                }
+                @io.cucumber.java.en.Then("my till opens")
+                public void open() {
+                    till.open();
+                }
+                @io.cucumber.java.en.Then("my till is counted")
+                public void count() {
+                    System.out.println(till.count());
+                }
+            }
+            """;
 
     private CommandLineLab lab;
 
@@ -182,9 +229,15 @@ class LabctlTestIT {
                 List::isEmpty);
     }
 
+    private void compileToMineJar(String steps) throws Exception {
+        Files.writeString(folder.resolve("Steps.java"), steps);
+        lab.script("%1$s/bin/javac -proc:none -cp %2$s -d . Steps.java; %1$s/bin/jar cf mine.jar mine"
+                .formatted(System.getProperty("java.home"), JAR));
+    }
+
     @Test
     void stepsFromAJarRunBesideTheLibrary() throws Exception {
-        Files.writeString(folder.resolve("Steps.java"), """
+        compileToMineJar("""
                 package mine;
                 public class Steps {
                     @io.cucumber.java.en.Then("my service has endpoints")
@@ -194,10 +247,6 @@ class LabctlTestIT {
                     }
                 }
                 """);
-        lab.script("%1$s/bin/javac -proc:none -cp %2$s -d . Steps.java; %1$s/bin/jar cf mine.jar mine"
-                .formatted(
-                        System.getProperty("java.home"),
-                        Path.of("target/turtlelab-test.jar").toAbsolutePath()));
         var command = command("""
                         Scenario: Own
                           Given a healthy lab of 1 turtle
@@ -207,6 +256,47 @@ class LabctlTestIT {
         assertThat(lab.run(command + " --no-html --jar mine.jar --glue mine").output())
                 .contains("at http://127.0.", "assertions are on", "1 failed");
         assertThat(lab.succeed("test --steps --jar mine.jar --glue mine")).contains("my service has endpoints");
+    }
+
+    @Test
+    void screenplayStepsFromAJarPassAndFailWithAReport() throws Exception {
+        compileToMineJar(SCREENPLAY_STEPS);
+
+        var result = lab.run(command("""
+                Scenario Outline: Pays
+                  Then my customer pays <sum>
+                  Examples:
+                    | sum |
+                    | 3   |
+                    | 4   |
+                Scenario: Throws
+                  Then my till opens
+                Scenario: Is pending
+                  Then my till is counted
+                """) + " --jar mine.jar --glue mine");
+
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(7);
+        assertThat(result.output())
+                .contains("but: was <3>", "the till is stuck", "Mock for Runnable", "2 passed, 2 failed");
+        assertThat(lab.script("cat labctl-report/*.html")).contains("Ada pays the bill", "the till is stuck");
+    }
+
+    @Test
+    void theRunnersJarHasNoBrowserStack() throws IOException {
+        try (var jar = new ZipFile(JAR.toFile())) {
+            var files = jar.stream()
+                    .filter(it -> !it.isDirectory())
+                    .map(ZipEntry::getName)
+                    .toList();
+
+            for (var part : List.of("org/htmlunit/", "org/apache/http/", "io/opentelemetry/", "firefox/")) {
+                assertThat(files.stream().filter(it -> it.startsWith(part)).findAny())
+                        .isEmpty();
+            }
+            assertThat(files.stream().filter(it -> it.matches("(io/appium|org/openqa/selenium/htmlunit)/.*")))
+                    .as("the drivers' classes that Serenity loads")
+                    .hasSize(9);
+        }
     }
 
     @Test
