@@ -18,7 +18,7 @@ import turtlelab.features.fixture.GoldenFiles;
 /** Tests that the steps of earlier releases still exist, also the internal ones. */
 class StepCompatibilityTest {
     @ParameterizedTest
-    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab"})
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab", "9f0e8fd0"})
     void everyGherkinStepIsStillDefined(String commit) throws IOException {
         var steps = new ArrayList<String>();
         for (var type : ReflectionSupport.findAllClassesInPackage("turtlelab.features", _ -> true, _ -> true)) {

@@ -13,7 +13,7 @@ import turtlelab.features.fixture.GoldenFiles;
 class SpellingCompatibilityTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"d72d6ad8", "dc4735ab"})
+    @ValueSource(strings = {"d72d6ad8", "dc4735ab", "9f0e8fd0"})
     void everySpellingIsStillDefined(String commit) throws IOException {
         var defined = new ArrayList<String>();
         for (var method : StepCatalog.methods().toList()) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every command and option since version 0.1.0 is still accepted. Never edit the golden files. */
 class CommandCompatibilityTest {
     @ParameterizedTest
-    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab"})
+    @ValueSource(strings = {"13f3e079", "77229422", "d72d6ad8", "dc4735ab", "9f0e8fd0"})
     void everyRecordedCommandAndOptionExists(String commit, @TempDir Path folder) throws IOException {
         var labctl = new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
         var golden = Files.readAllLines(Path.of("src/test/resources/compatibility", commit + "-commands.txt"));

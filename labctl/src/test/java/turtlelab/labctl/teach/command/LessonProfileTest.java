@@ -126,7 +126,9 @@ class LessonProfileTest {
                 "d72d6ad8-lessons.zip",
                 "d72d6ad8-incidents.zip",
                 "dc4735ab-lessons.zip",
-                "dc4735ab-incidents.zip"
+                "dc4735ab-incidents.zip",
+                "9f0e8fd0-lessons.zip",
+                "9f0e8fd0-incidents.zip"
             })
     void thoseOfEarlierVersionsAreAllowed(String archive) throws IOException {
         try (var zip = FileSystems.newFileSystem(Path.of("src/test/resources/compatibility", archive))) {

@@ -23,7 +23,7 @@ class LessonCompatibilityTest {
     private static final Path GOLDEN = Path.of("src/test/resources/compatibility");
 
     @ParameterizedTest
-    @CsvSource({"77229422, 29", "d72d6ad8, 41", "dc4735ab, 41"})
+    @CsvSource({"77229422, 29", "d72d6ad8, 41", "dc4735ab, 41", "9f0e8fd0, 41"})
     void everyLessonFileStillLoads(String commit, int count) throws IOException {
         assertThat(read(commit + "-lessons.zip").sources())
                 .hasSize(count)
@@ -31,7 +31,7 @@ class LessonCompatibilityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"d72d6ad8, 8", "dc4735ab, 8"})
+    @CsvSource({"d72d6ad8, 8", "dc4735ab, 8", "9f0e8fd0, 9"})
     void everyIncidentFileStillLoads(String commit, int count) throws IOException {
         assertThat(read(commit + "-incidents.zip").sources())
                 .hasSize(count)
@@ -40,7 +40,13 @@ class LessonCompatibilityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d72d6ad8-half-day.yaml", "d72d6ad8-full-day.yaml"})
+    @ValueSource(
+            strings = {
+                "d72d6ad8-half-day.yaml",
+                "d72d6ad8-full-day.yaml",
+                "9f0e8fd0-half-day.yaml",
+                "9f0e8fd0-full-day.yaml"
+            })
     void everyItemOfAnAgendaIsStillFound(String file) throws IOException {
         var items = Files.readAllLines(GOLDEN.resolve(file)).stream()
                 .filter(it -> it.startsWith("  - "))

@@ -18,7 +18,14 @@ class EarlierBuildIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip", "d72d6ad8.zip", "dc4735ab.zip"})
+            strings = {
+                SnapshotFixtures.EARLIER_BUILD,
+                "13f3e079.zip",
+                "77229422.zip",
+                "d72d6ad8.zip",
+                "dc4735ab.zip",
+                "9f0e8fd0.zip"
+            })
     void aNodeStartsFromItsDataDir(String archive) throws Exception {
         try (var node = new TestNode(folder, TestNetwork.allocate(), 1)) {
             SnapshotFixtures.unpack(archive, folder);
@@ -29,7 +36,14 @@ class EarlierBuildIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip", "d72d6ad8.zip", "dc4735ab.zip"})
+            strings = {
+                SnapshotFixtures.EARLIER_BUILD,
+                "13f3e079.zip",
+                "77229422.zip",
+                "d72d6ad8.zip",
+                "dc4735ab.zip",
+                "9f0e8fd0.zip"
+            })
     void itsSnapshotIsRestored(String archive) throws Exception {
         try (var node = new TestNode(folder, TestNetwork.allocate(), 2)) {
             var file = SnapshotFixtures.unpack(archive, folder);
