@@ -6,13 +6,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.junit.TurtleCluster;
 
-/** The extension's methods of versions 0.1.1 to 0.3.0, with the signatures that compiled tests link to. */
+/** The extension's methods of versions 0.1.1 to 0.4.0, with the signatures that compiled tests link to. */
 class JunitApiCompatibilityTest {
 
     @Test
     void everyMethodKeepsItsSignature() {
         var methods = Stream.of(TurtleCluster.class.getMethods())
-                .map(it -> it.toGenericString().replaceAll("\\b(\\w+\\.)+(?=\\w)", ""));
+                .map(it -> it.toGenericString().replace("synchronized ", "").replaceAll("\\b(\\w+\\.)+(?=\\w)", ""));
         assertThat(methods)
                 .contains(
                         "public static TurtleCluster of(int,String...)",
@@ -25,6 +25,7 @@ class JunitApiCompatibilityTest {
                         "public void restart(String)",
                         "public void inject(String)",
                         "public void heal()",
+                        "public void useRootPassword(String)",
                         "public void beforeAll(ExtensionContext)",
                         "public void beforeEach(ExtensionContext)",
                         "public void afterEach(ExtensionContext)",
