@@ -88,7 +88,7 @@
     <archunit.version>1.4.2</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <axe.version>4.10.1</axe.version>
+    <axe.version>4.10.2</axe.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-text.version>1.14.0</commons-text.version>
