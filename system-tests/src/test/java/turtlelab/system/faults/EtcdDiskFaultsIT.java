@@ -29,6 +29,7 @@ import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.drivers.local.PidFile;
 import turtlelab.features.fixture.CommandLineLab;
+import turtlelab.features.fixture.MeasuredNotes;
 
 /** Tests of disk faults on the first etcd of the PATH, with labctl's commands. Tracers are looked up in the kernel. */
 @Tag(LongTags.ETCD)
@@ -65,8 +66,7 @@ class EtcdDiskFaultsIT {
 
         eventually("the node exits", () -> process(node), Optional::isEmpty);
         assertThat(log(node)).contains(error);
-        // status notes a slow disk from measured fsyncs, so the host's own disk can add that cause.
-        assertThat(causes()).contains(fault, "fault").isSubsetOf(fault, "fault", "slow-disk");
+        assertThat(causes()).containsOnly(fault, "fault");
         assertThat(lab.run("doctor").output()).contains(error, "labctl fault heal");
         lab.succeed("fault heal --all");
         var url = lab.clientUrl(Integer.parseInt(node.substring("turtle".length())));
@@ -170,7 +170,7 @@ class EtcdDiskFaultsIT {
     }
 
     private List<String> causes() throws Exception {
-        return Json.read(lab.run("status --json").output()).findValuesAsText("cause");
+        return MeasuredNotes.otherCauses(lab.run("status --json").output());
     }
 
     private double commitSeconds() throws Exception {

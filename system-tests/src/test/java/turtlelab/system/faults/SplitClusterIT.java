@@ -19,6 +19,7 @@ import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.features.fixture.CommandLineLab;
+import turtlelab.features.fixture.MeasuredNotes;
 
 /** Tests that no command calls separate clusters healthy, and that the printed repair works. */
 @StartsCluster
@@ -146,10 +147,10 @@ class SplitClusterIT {
     void aForgottenPartitionIsNamedByUpAndDoctor() throws Exception {
         lab.script("labctl up; labctl fault add isolate turtle3");
 
-        // Notes of a slow disk come from measured fsyncs, so the host's own disk can add them.
-        var advice = "isolate turtle3, until healed\\s+(.*its disk is slow.*\\s+)*fix: run `.*labctl fault heal --all`";
         for (var command : List.of("up", "doctor")) {
-            assertThat(lab.run(command).output()).containsPattern(advice).doesNotContain("after 60 s");
+            assertThat(MeasuredNotes.removeFrom(lab.run(command).output()))
+                    .containsPattern("isolate turtle3, until healed\\s+fix: run `.*labctl fault heal --all`")
+                    .doesNotContain("after 60 s");
         }
     }
 }

@@ -3,10 +3,12 @@ package turtlelab.system.transcript;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.features.fixture.MeasuredNotes;
 
 /**
  * The output that a page shows under a command. A {@code …} matches any text within a line or,
  * alone on a line, any number of lines. IDs, times, PIDs, sizes and column spacing may vary.
+ * {@link MeasuredNotes} are ignored unless the page shows one.
  */
 record ExpectedOutput(List<String> lines) {
 
@@ -22,11 +24,10 @@ record ExpectedOutput(List<String> lines) {
     }
 
     boolean matches(String text) {
-        var pattern = plain(String.join("\n", lines))
-                .lines()
-                .map(ExpectedOutput::patternOf)
-                .collect(Collectors.joining());
-        return Pattern.matches(pattern, plain(text));
+        var shown = String.join("\n", lines);
+        var pattern = plain(shown).lines().map(ExpectedOutput::patternOf).collect(Collectors.joining());
+        var compared = MeasuredNotes.areNamedIn(shown) ? text : MeasuredNotes.removeFrom(text);
+        return Pattern.matches(pattern, plain(compared));
     }
 
     private static String patternOf(String line) {

@@ -66,6 +66,17 @@ class ExpectedOutputTest {
         assertThat(matches("uno\n", "[1]+  Done   sleep 9\nuno")).isTrue();
     }
 
+    @Test
+    void aMeasuredNoteIsComparedOnlyIfThePageShowsOne() {
+        var note = "turtle2: its disk is slow: since its start, its WAL fsyncs took long\n";
+        var shown = "uno\n  turtle2: its disk is slow: …";
+        assertThat(matches("uno\nnote     " + note + "dos\n", "uno\ndos")).isTrue();
+        assertThat(matches("uno\n  " + note, "uno")).isTrue();
+        assertThat(matches("uno\n  " + note, shown)).isTrue();
+        assertThat(matches("uno\n", shown)).isFalse();
+        assertThat(matches("uno\nnote     turtle2: a learner\n", "uno")).isFalse();
+    }
+
     private static boolean matches(String text, String shown) {
         return new ExpectedOutput(shown.lines().toList()).matches(text);
     }
