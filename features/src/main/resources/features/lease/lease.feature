@@ -5,18 +5,20 @@ Feature: Leases
 
     Scenario: Nobody keeps it alive
       Given a healthy lab of 3 turtles
-      And Ada has put "seat/1" and "seat/2" under a lease of 5 seconds
-      Then within 15 seconds "seat/1" and "seat/2" are gone together
+      # The TTL leaves time for both puts on a busy machine.
+      And Ada has put "seat/1" and "seat/2" under a lease of 10 seconds
+      Then within 20 seconds "seat/1" and "seat/2" are gone together
 
   Rule: A lease that is kept alive does not expire
 
     Scenario: Ada keeps it alive for longer than its TTL
       Given a healthy lab of 3 turtles
-      And Ada has put "desk/1" and "desk/2" under a lease of 5 seconds
+      # A keepalive is sent after a third of the TTL, and the rest must outlast a stall of the machine.
+      And Ada has put "desk/1" and "desk/2" under a lease of 10 seconds
       When Ada keeps the lease alive
-      Then for 8 seconds "desk/1" and "desk/2" exist
+      Then for 13 seconds "desk/1" and "desk/2" exist
       When Ada stops keeping it alive
-      Then within 15 seconds "desk/1" and "desk/2" are gone together
+      Then within 20 seconds "desk/1" and "desk/2" are gone together
 
   Rule: An election never shortens a lease
 

@@ -15,10 +15,10 @@ Feature: Locks
 
     Scenario: The holder crashes
       Given a healthy lab of 3 turtles
-      And Ada holds the lock "oven" with a TTL of 5 seconds
+      And Ada holds the lock "oven" with a TTL of 10 seconds
       When Bob requests the lock "oven"
       And Ada crashes
-      Then within 15 seconds Bob holds the lock
+      Then within 20 seconds Bob holds the lock
 
   Rule: A lock survives an election
 

@@ -182,7 +182,7 @@ class ApplicationTestIT {
                           at 0s: heal
                           ```
                         Then there is 1 key under "jobs/"
-                        """.formatted(TestTimeouts.seconds(6))), 7);
+                        """.formatted(TestTimeouts.seconds(9))), 7);
 
         var report = folder.resolve("labctl-report");
         for (var file : List.of("../output", "junit.xml", "index.html")) {

@@ -19,7 +19,7 @@ Rule: One node is enough
   Scenario: A key that does not last
     * Ada puts "k" = "v"
     * for 3 seconds the key "k" exists
-    * Ada has put "k" = "v" under a lease of 2 seconds
+    * Ada has put "k" = "v" under a lease of 8 seconds
     * for 30 seconds the key "k" exists
 
   Scenario: A read that comes too late

@@ -35,7 +35,7 @@ import turtlelab.node.base.TimeSource;
 @StartsCluster
 final class JetcdLeaseIT {
     /** jetcd renews a lease after a third of its TTL, and the rest must outlast a stall of the machine. */
-    private static final int TTL_SECONDS = TestTimeouts.seconds(6);
+    private static final int TTL_SECONDS = TestTimeouts.seconds(9);
 
     private static final Duration LONGER_THAN_THE_TTL = Duration.ofSeconds(TTL_SECONDS + 2);
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);

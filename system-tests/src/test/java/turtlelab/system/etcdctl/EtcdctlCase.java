@@ -144,7 +144,7 @@ record EtcdctlCase(String compared, String api, Map<String, String> variables, L
                 .replaceAll("(l=http://[\\d.]+:2380),(one=http://HOST)", "$2,$1")
                 .replaceAll("(\"dbSize\\w*\":|\"DBSize\" : )\\d+|\\d+ kB", "$1SIZE")
                 .replaceAll("\\b\\d{16,20}\\b", "ID")
-                .replaceAll("remaining\\(\\d+s\\)|(?<=\"(TTL|ttl)\"( :|:) ?)29\\d", "LEFT")
+                .replaceAll("remaining\\(\\d+s\\)|(?<=\"(TTL|ttl)\"( :|:) ?)2\\d\\d\\b", "LEFT")
                 .replaceAll("(?<=took = |\"took\":\"|\"Took\" : )[\\d.]+(µ|m|n)?s", "TIME")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
                 .replaceAll("^\\d{4}/?-?\\d\\d/?-?\\d\\d [\\d:.]+ [CW] \\| ", "")

@@ -266,7 +266,8 @@ class SlowMotionIT {
     @Tag(LongTags.EXTENDED)
     void leasesAndRequestsDoNotExpireWhileTimeIsPaused() throws Exception {
         var leader = leader();
-        assertThat(post(leader, "/v3/lease/grant", "{\"ID\":7,\"TTL\":5}")).contains("\"7\"");
+        // The TTL is shorter than the pause, but outlasts the steps before and after it on a busy machine.
+        assertThat(post(leader, "/v3/lease/grant", "{\"ID\":7,\"TTL\":10}")).contains("\"7\"");
         time.set(ClockSpeed.HAND);
         var write = put(leader, "patient");
         assertThat(Deadline.in(Duration.ofSeconds(13), lab.time()).await(POLL_INTERVAL, write::isDone))

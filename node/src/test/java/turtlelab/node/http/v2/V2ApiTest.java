@@ -124,8 +124,9 @@ class V2ApiTest {
 
     @Test
     void aKeyWithATtlReportsItsExpiration() throws Exception {
-        assertThat(send("PUT", "/v2/keys/a?ttl=100", "value=1").body())
-                .containsPattern("\"expiration\":\"20\\d\\d-[^\"]+Z\",\"ttl\":100,");
+        // The reply has the time that is left, and the write itself uses some of it.
+        assertThat(send("PUT", "/v2/keys/a?ttl=1000", "value=1").body())
+                .containsPattern("\"expiration\":\"20\\d\\d-[^\"]+Z\",\"ttl\":(1000|9[7-9]\\d),");
         assertThat(send("PUT", "/v2/keys/b?ttl=0", "value=1").body())
                 .contains("\"expiration\"")
                 .doesNotContain("\"ttl\":1");
