@@ -57,8 +57,8 @@ steps:
       - fails: labctl ctl get greeting
     alternative:
       - labctl stop turtle3
-      - fails: etcdctl --endpoints {turtle4} --command-timeout 2s del other
-      - fails: etcdctl --endpoints {turtle5} --command-timeout 2s get g --prefix
+      - fails: etcdctl --endpoints {turtle4} del other
+      - fails: etcdctl --endpoints {turtle5} get g --prefix
     wrong:                           # fails for another reason: this endpoint is down
       - labctl kill turtle3
       - fails: etcdctl --endpoints {turtle3} --command-timeout 1s put other value

@@ -36,7 +36,7 @@ steps:
       - fails: labctl ctl put two dos
     alternative:
       - etcdctl --endpoints {turtle1} member add second --peer-urls={turtle2.peer}
-      - fails: etcdctl --endpoints {turtle1} --command-timeout 2s put two dos
+      - fails: etcdctl --endpoints {turtle1} put two dos
     wrong:                           # the client port instead of the peer port
       - etcdctl --endpoints {turtle1} member add turtle2 --peer-urls={turtle2}
       - fails: etcdctl --endpoints {turtle1} --command-timeout 1s put two dos

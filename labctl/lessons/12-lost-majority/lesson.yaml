@@ -26,9 +26,9 @@ steps:
     hints:
       - "`labctl ctl --endpoints {turtle3} member remove {turtle1.id}`"
     solve:
-      - fails: labctl ctl --endpoints {turtle3} --command-timeout 2s member remove {turtle1.id}
+      - fails: labctl ctl --endpoints {turtle3} member remove {turtle1.id}
     alternative:
-      - fails: etcdctl --endpoints {turtle3} --command-timeout 2s member remove {turtle2.id}
+      - fails: etcdctl --endpoints {turtle3} member remove {turtle2.id}
     wrong:
       - fails: etcdctl --endpoints {turtle3} member remove turtle1
   - name: force

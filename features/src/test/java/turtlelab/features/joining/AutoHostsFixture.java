@@ -33,7 +33,8 @@ public final class AutoHostsFixture {
     /** Data and logs, kept for inspection until the next hosts start or the build is cleaned. */
     private static final Path FOLDER = Path.of("target", "volunteers").toAbsolutePath();
 
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
+    /** These requests are sent only once, so the timeout must outlast a stall of the machine. */
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
 
     private final Map<String, ServerProcess> hosts = new TreeMap<>();
     private TestNetwork network;

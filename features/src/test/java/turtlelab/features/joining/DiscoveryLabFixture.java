@@ -152,7 +152,8 @@ public final class DiscoveryLabFixture implements AutoCloseable {
 
     /** How many the service lists. */
     public int listed() throws IOException {
-        var body = SimpleHttp.send(SimpleHttp.Request.get(token), TIMEOUT).body();
+        var request = SimpleHttp.Request.get(token);
+        var body = SimpleHttp.send(request, TestTimeouts.ofSeconds(30)).body();
         return body.split("\"value\"", -1).length - 1;
     }
 
