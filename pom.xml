@@ -44,7 +44,7 @@
     <!-- Long tests have one of these tags (LongTags, and two of Gherkin), and are excluded. -->
     <test.long.downloads>etcd-3.5,kubernetes,manual</test.long.downloads>
     <test.long.scenarios>thorough,in-a-browser</test.long.scenarios>
-    <test.long>extended,load,mutation,etcd,random-moves,${test.long.downloads},${test.long.scenarios}</test.long>
+    <test.long>extended,load,mutation,etcd,search,random-moves,${test.long.downloads},${test.long.scenarios}</test.long>
     <!-- A plain build runs the unit tests and the core features. The profiles below select others,
          and BuildSummary fails a build that has run less than its scope. -->
     <test.scope>CORE</test.scope>

@@ -104,7 +104,7 @@ class ClusterFaultsIT {
 
     /** {@code -Dpairs.seed} and {@code -Dpairs.count} choose other pairs. */
     @Test
-    @Tag(LongTags.SMOKE)
+    @Tag(LongTags.SEARCH)
     void afterAnyPairOfFaultsIsHealedAllVotersAreHealthy() throws Exception {
         lab.succeed("up");
         healPair("isolate turtle1", "wipe turtle1 --for 100ms");

@@ -50,6 +50,7 @@ class RandomOperatorIT {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag(LongTags.SEARCH)
     void verdictsAreTrueAndTheAdviceRepairs(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         int nodes = random.nextInt(4) == 0 ? 1 : 3;

@@ -17,11 +17,13 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.base.Json;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.app.TestNode;
@@ -76,6 +78,7 @@ class SeededDamageIT {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag(LongTags.SEARCH)
     void itStartsWithAllItsDataOrChangesNothing(int seed) throws Exception {
         var random = new SplittableRandom(seed);
         var image = random.nextBoolean() ? stopped : killed;

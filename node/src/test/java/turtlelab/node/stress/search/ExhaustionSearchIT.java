@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +17,7 @@ import turtlelab.api.ClusterGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.MemberAddRequest;
 import turtlelab.api.StatusRequest;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
@@ -26,6 +28,7 @@ import turtlelab.node.app.TestNode;
  * live, answer or refuse every call, serve a {@link Bystander}, release its memory, and start again after a kill.
  * docs/internals/testing.md describes the options.
  */
+@Tag(LongTags.SEARCH)
 @StartsCluster
 final class ExhaustionSearchIT {
     private static final TestNetwork NETWORK = TestNetwork.allocate();
