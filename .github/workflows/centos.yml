@@ -53,7 +53,7 @@ jobs:
       - if: matrix.part == 'image'
         uses: hashicorp/setup-packer@v3
       # A step's own timeout is a failure, after which the logs are still uploaded.
-      - run: sudo -E env "PATH=$PATH" .ci/vm "$PART"
+      - run: sudo -E env "PATH=$PATH" .ci/strict "vm-$PART" .ci/vm "$PART"
         timeout-minutes: 130
         env:
           VM_GUEST: centos
@@ -83,7 +83,7 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: sudo apt-get update -q && sudo apt-get install -y -q rpm
-      - run: sudo -E env "PATH=$PATH" .ci/rpms
+      - run: sudo -E env "PATH=$PATH" .ci/strict rpms .ci/rpms
         timeout-minutes: 40
         env:
           RPMS_IMAGE: quay.io/centos/centos:${{ matrix.release }}

@@ -39,8 +39,9 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: .ci/etcd-releases --list | sed 's/^/etcd@/' | xargs labctl/bin/labctl tools install --yes kubernetes
+      - run: sudo .ci/install-tools
       # Root gives each lesson a network namespace.
-      - run: sudo -E env "PATH=$PATH" "HOME=$HOME" .ci/etcd-releases "$PART"
+      - run: sudo -E env "PATH=$PATH:/usr/sbin" "HOME=$HOME" .ci/strict "releases-$PART" .ci/etcd-releases "$PART"
         timeout-minutes: 75
         env:
           PART: ${{ matrix.part }}

@@ -9,7 +9,11 @@ permissions:
   contents: read
 
 jobs:
+  verify:
+    uses: ./.github/workflows/verify.yml
+
   build:
+    needs: verify
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]

@@ -1,4 +1,5 @@
 # docs/internals/testing.md describes the jobs. Each installs tools and calls Maven or a script in .ci.
+# .ci/strict fails a step that has skipped a check, unless .ci/lib/expected-skips lists it for that platform.
 name: verify
 
 on:
@@ -6,6 +7,7 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  workflow_call: # release.yml
 
 permissions:
   contents: read
@@ -29,14 +31,15 @@ jobs:
           go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
           echo "$HOME/go/bin" >>"$GITHUB_PATH"
           .ci/page --install
-      - run: .ci/lint
-      - run: .ci/page
+      - run: .ci/strict hosted-linux .ci/lint
+      - run: .ci/strict hosted-linux .ci/page
 
   linux:
     strategy:
       fail-fast: false
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
+        suite: [tests, exercises]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 75
     steps:
@@ -48,13 +51,29 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: echo "MAVEN_ARGS=-Dmaven.repo.local=$HOME/.m2/repository" >>"$GITHUB_ENV" # Java's home is root's
+      - run: sudo .ci/install-tools
+      # The tests need root for namespaces and nftables: Ubuntu restricts the user namespaces of others.
       # A step's own timeout is a failure, after which the logs are still uploaded.
-      - run: ./mvnw -B -ntp verify -Pall,checks
+      - if: matrix.suite == 'tests'
+        run: sudo -E env "PATH=$PATH:/usr/sbin" .ci/strict hosted-linux ./mvnw -B -ntp verify -Pall,checks
         timeout-minutes: 65
+      - if: matrix.suite == 'exercises'
+        name: The assertion tables, the README, a lesson and the incidents
+        run: |
+          strict() { sudo -E env "PATH=$PATH:/usr/sbin" .ci/strict hosted-linux "$@"; }
+          strict ./mvnw -B -ntp verify -pl features -am -Dit.test=AssertionTableIT
+          strict .ci/manual README.md
+          strict .ci/lessons first-cluster
+          strict .ci/incidents
+        timeout-minutes: 65
+      - if: always()
+        name: Let the cache and the upload read the files of root
+        run: sudo chown -R "$USER" . ~/.m2
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-${{ matrix.runner }}
+          name: reports-${{ matrix.runner }}-${{ matrix.suite }}
           path: |
             **/target/*-reports
             features/target/site/serenity
@@ -72,9 +91,9 @@ jobs:
           TURTLE_JDK_DOWNLOAD=yes labctl/launcher/download-jdk "$RUNNER_TEMP/jdk"
           homes=("$RUNNER_TEMP"/jdk/*/Contents/Home)
           echo "JAVA_HOME=${homes[0]}" >>"$GITHUB_ENV"
-      - run: /bin/bash .ci/local-lab
+      - run: /bin/bash .ci/strict hosted-macos /bin/bash .ci/local-lab
         timeout-minutes: 30
-      - run: ./mvnw -B -ntp verify
+      - run: /bin/bash .ci/strict hosted-macos ./mvnw -B -ntp verify
         timeout-minutes: 35
       - if: failure()
         uses: actions/upload-artifact@v7
