@@ -68,6 +68,8 @@
     </test.junit>
     <!-- Output goes to target/*-reports; a failure shows its end (FailureLogs). -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- CI sets this after its first build, since packing the programs again takes most of a build's time. -->
+    <jars.reuse>false</jars.reuse>
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -589,6 +591,7 @@
                 <goal>shade</goal>
               </goals>
               <configuration>
+                <skip>${jars.reuse}</skip>
                 <createDependencyReducedPom>false</createDependencyReducedPom>
                 <filters combine.children="append">
                   <filter>
