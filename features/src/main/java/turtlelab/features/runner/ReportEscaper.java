@@ -51,8 +51,11 @@ final class ReportEscaper {
             }
         } else if (json.isTextual()) {
             var special = STRUCTURED.contains(field) ? HTML : HTML_OR_MARKDOWN;
-            var lines = json.asText().split("(?=\\R)", 2);
-            lines[0] = lines[0].replace('|', substitute('|')); // a data table begins a line
+            var lines = json.asText().split("(?=\\R)", -1);
+            for (int i = 0; i < lines.length; i++) {
+                boolean isRowOfTable = i > 0 && lines[i].strip().startsWith("|");
+                lines[i] = isRowOfTable ? lines[i] : lines[i].replace('|', substitute('|'));
+            }
             return TextNode.valueOf(special.matcher(String.join("", lines))
                     .replaceAll(it -> String.valueOf(substitute(it.group().charAt(0)))));
         }

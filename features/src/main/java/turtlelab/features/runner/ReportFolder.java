@@ -114,6 +114,7 @@ record ReportFolder(Path path) {
         for (var file : entries(outcomes(), ".json")) {
             var outcome = (ObjectNode) Json.read(Files.readString(file));
             StepDurations.correct(outcome);
+            ExampleRows.correct(outcome);
             ReportEscaper.mask(outcome);
             Files.writeString(file, Json.write(outcome));
         }
